@@ -12,6 +12,7 @@ import math
 from collections import deque
 from collections.abc import Generator, Iterable, Iterator, Sequence
 from contextlib import closing
+from functools import cached_property
 from itertools import islice, product
 from typing import TypeVar
 
@@ -45,6 +46,29 @@ _COPY_ZOOMS, _COPY_BLURS = (1, 1.1, 1.2, 1.35, 1.5, 1.75, 2), (0.7, 1.5, 3)  # t
 _MIN_LIKENESS = 0.88  # correlation of blurred bars with the enlarged picture
 
 
+class _Brightness:
+    """The brightness of a frame above black. Most frames need only its samples, so the rest is read on demand."""
+
+    def __init__(self, frame: Frame) -> None:
+        self._luma, self._black = frame.decoded.luma(frame.size), frame.decoded.luma_range[0]
+        self.shape, self.size = self._luma.shape, self._luma.size
+
+    @cached_property
+    def pixels(self) -> _Gray:
+        """All pixels. Stretching them to 255, as `DecodedImage.gray` does, would take far longer."""
+        return self._subtract_black(self._luma)
+
+    @cached_property
+    def sides(self) -> list[tuple[_Gray, _Gray]]:
+        """For each axis, samples that run across the image from both of its ends, [_SAMPLES, length]."""
+        columns = cv2.transpose(self._luma.take(_spread_samples(self.shape[1]), 1))
+        samples = map(self._subtract_black, (np.asarray(columns, np.uint8), _sample(self._luma)))
+        return [(side, np.asarray(cv2.flip(side, 1), np.uint8)) for side in samples]
+
+    def _subtract_black(self, luma: _Gray) -> _Gray:
+        return np.asarray(cv2.subtract(luma, np.full(1, self._black, np.float64)), np.uint8) if self._black else luma
+
+
 def mark_bars(
     frames: Iterable[_AnyFrame], known: Sequence[Window | None] = (), *, waits: bool = True
 ) -> Iterator[_AnyFrame]:
@@ -62,12 +86,12 @@ def mark_bars(
     seams: Window | None = None  # they go on after an object has entered, so that the same bars do not begin again
     picture: Window | None = None
     for frame, picture in zip(islice(frames, len(known)), known, strict=False):
-        seams = picture or _follow_seams(_read_gray(frame), seams)
+        seams = picture or _follow_seams(_Brightness(frame), seams)
         yield _mark(frame, picture)
 
     waiting, trial = deque[_AnyFrame](), 0  # the number of frames that are left of the trial
     for frame in frames:
-        gray = _read_gray(frame)
+        gray = _Brightness(frame)
         max_waiting = min(_MAX_WAITING, _MAX_WAITING_PIXELS // gray.size) if waits else 0
         shown = _follow_seams(gray, seams) if frame.input_alpha is None else None  # transparent pixels look black
         if shown != seams:
@@ -107,7 +131,7 @@ def has_blurred_bars(frame: Frame) -> bool:
     """Whether a frame has bars that are not black, and so show its surroundings once more."""
     if frame.picture is None:
         return False
-    samples = [side[:, :width] for side, width in _read_bars(_read_gray(frame), frame.picture)]
+    samples = [side[:, :width] for side, width in _read_bars(_Brightness(frame), frame.picture)]
     return bool(samples and np.median(np.hstack(samples)) >= _NOISE)
 
 
@@ -120,21 +144,19 @@ def _release(waiting: deque[_AnyFrame], picture: Window | None, keep: int = 0) -
         yield _mark(waiting.popleft(), picture)
 
 
-def _read_gray(frame: Frame) -> _Gray:
-    """Return the brightness above black. Stretching it to 255, as `DecodedImage.gray` does, takes far longer."""
-    black = frame.decoded.luma_range[0]
-    luma = frame.decoded.luma(frame.size)
-    return np.asarray(cv2.subtract(luma, np.full(1, black, np.float64)), np.uint8) if black else luma
+def _spread_samples(length: int) -> NDArray[np.intp]:
+    """Return evenly spaced positions along an axis of this length."""
+    return (2 * np.arange(_SAMPLES) + 1) * length // (2 * _SAMPLES)
 
 
-def _sample(gray: _Gray) -> _Gray:
+def _sample(pixels: _Gray) -> _Gray:
     """Return evenly spaced rows."""
-    return gray[(2 * np.arange(_SAMPLES) + 1) * len(gray) // (2 * _SAMPLES)]
+    return pixels[_spread_samples(len(pixels))]
 
 
-def _is_blank(gray: _Gray) -> bool:
+def _is_blank(gray: _Brightness) -> bool:
     """Whether an image is too dark or too plain to show seams, as in a fade or a flash."""
-    samples = _sample(gray)
+    samples = gray.sides[1][0]
     return bool(samples.max() < _FADED or np.ptp(samples) <= 2 * _NOISE)
 
 
@@ -143,17 +165,11 @@ def _find_gap(length: int) -> int:
     return 2 * math.ceil(length / _PIXELS_PER_BLUR) + 1
 
 
-def _read_sides(gray: _Gray, axis: int) -> tuple[_Gray, _Gray]:
-    """Return samples that run across an image from each end of an axis, [_SAMPLES, length]."""
-    samples = np.ascontiguousarray(_sample(gray if axis else gray.T))
-    return samples, np.asarray(cv2.flip(samples, 1), np.uint8)
-
-
-def _read_bars(gray: _Gray, picture: Window) -> Iterator[tuple[_Gray, int]]:
+def _read_bars(gray: _Brightness, picture: Window) -> Iterator[tuple[_Gray, int]]:
     """Yield the side of each bar around a picture, with the bar's width."""
     for axis, extent in enumerate(picture):
         if extent.start:
-            yield from zip(_read_sides(gray, axis), (extent.start, gray.shape[axis] - extent.stop), strict=True)
+            yield from zip(gray.sides[axis], (extent.start, gray.shape[axis] - extent.stop), strict=True)
 
 
 def _measure_seams(side: _Gray) -> NDArray[np.float32]:
@@ -166,11 +182,11 @@ def _measure_seams(side: _Gray) -> NDArray[np.float32]:
     return np.asarray(is_seam.view(np.uint8).sum(0, np.uint8) / np.float32(_SAMPLES), np.float32)
 
 
-def _is_black(gray: _Gray, picture: Window) -> bool:
+def _is_black(gray: _Brightness, picture: Window) -> bool:
     return all(np.mean(side[:, :width] < _NOISE) > 0.6 for side, width in _read_bars(gray, picture))
 
 
-def _is_smooth(gray: _Gray, picture: Window) -> bool:
+def _is_smooth(gray: _Brightness, picture: Window) -> bool:
     """Whether most samples show no detail just outside a picture."""
     for side, width in _read_bars(gray, picture):
         gap = _find_gap(side.shape[1])
@@ -180,7 +196,7 @@ def _is_smooth(gray: _Gray, picture: Window) -> bool:
     return True
 
 
-def _follow_seams(gray: _Gray, seams: Window | None) -> Window | None:
+def _follow_seams(gray: _Brightness, seams: Window | None) -> Window | None:
     """Return the picture between the seams of an image, given that of the image before."""
     if seams and ((is_black := _is_black(gray, seams)) or _is_smooth(gray, seams)):
         pairs = np.reshape([_measure_seams(side)[width] for side, width in _read_bars(gray, seams)], (-1, 2))
@@ -193,9 +209,9 @@ def _follow_seams(gray: _Gray, seams: Window | None) -> Window | None:
     return None
 
 
-def _propose_extents(gray: _Gray, axis: int) -> list[slice]:
+def _propose_extents(gray: _Brightness, axis: int) -> list[slice]:
     """Return what lies between the outermost pair of seams along an axis, if it has any, and then the whole axis."""
-    length, sides = gray.shape[axis], _read_sides(gray, axis)
+    length, sides = gray.shape[axis], gray.sides[axis]
     seams = np.array([_measure_seams(side) for side in sides])
     seams = np.asarray(cv2.dilate(seams, np.ones((1, 3), np.uint8)))  # rounding makes two bars a little unequal
     is_pair = (seams.min(0) >= _FAINT_SEAM) & (seams.max(0) >= _CLEAR_SEAM)
@@ -210,11 +226,13 @@ def _propose_extents(gray: _Gray, axis: int) -> list[slice]:
     return [slice(widths[0], length - widths[1]), slice(0, length)]
 
 
-def _has_bars(gray: _Gray, picture: Window) -> bool:
+def _has_bars(gray: _Brightness, picture: Window) -> bool:
     """Whether all that is around a picture is black, or its blurred copy."""
-    inside = gray[picture]
     widths = [extent.start / length for extent, length in zip(picture, gray.shape, strict=True) if extent.start]
-    if not widths or min(inside.shape) < MIN_CROP or inside.size < _MIN_PICTURE * len(widths) * gray.size:
+    if not widths:
+        return False
+    inside = gray.pixels[picture]
+    if min(inside.shape) < MIN_CROP or inside.size < _MIN_PICTURE * len(widths) * gray.size:
         return False
     inside = inside[2:-2, 2:-2]
     if np.ptp(_sample(inside)) <= _NOISE:  # a plain card is no picture
@@ -230,11 +248,11 @@ def _grow(picture: Window, margin: int) -> Window:
     return rows, columns
 
 
-def _find_things(gray: _Gray, picture: Window) -> _Gray:
+def _find_things(gray: _Brightness, picture: Window) -> _Gray:
     """Return 1 on whatever lies in the bars, and 0 elsewhere."""
-    gap = _find_gap(min(gray.shape))
+    pixels, gap = gray.pixels, _find_gap(min(gray.shape))
     is_black = _is_black(gray, picture)
-    contrast = gray if is_black else cv2.absdiff(gray, cv2.blur(gray, (2 * gap - 1, 2 * gap - 1)))
+    contrast = pixels if is_black else cv2.absdiff(pixels, cv2.blur(pixels, (2 * gap - 1, 2 * gap - 1)))
     things = (contrast > 2 * _NOISE).view(np.uint8)
     things[_grow(picture, gap)] = 0
     if is_black:
@@ -243,14 +261,14 @@ def _find_things(gray: _Gray, picture: Window) -> _Gray:
     return np.asarray(cv2.morphologyEx(things, cv2.MORPH_CLOSE, line), np.uint8)  # only their outlines are sharp
 
 
-def _is_entered(gray: _Gray, picture: Window) -> bool:
+def _is_entered(gray: _Brightness, picture: Window) -> bool:
     """Whether there is more in the bars than subtitles and logos: something tall, or something from the picture."""
     things, side = _find_things(gray, picture), min(gray.shape)
     if not things.any():
         return False
     stroke = max(round(_MAX_STROKE * side), 4)
     boxes = cv2.connectedComponentsWithStats(things)[2][1:]
-    is_tall = (boxes[:, cv2.CC_STAT_HEIGHT] > _MAX_LOGO * len(gray)) & (boxes[:, cv2.CC_STAT_WIDTH] > 2 * stroke)
+    is_tall = (boxes[:, cv2.CC_STAT_HEIGHT] > _MAX_LOGO * gray.shape[0]) & (boxes[:, cv2.CC_STAT_WIDTH] > 2 * stroke)
     is_at_seam = np.zeros(gray.shape, bool)
     is_at_seam[_grow(picture, _find_gap(side) + 1)] = True
     crossing = touched_regions(things > 0, is_at_seam).view(np.uint8)
@@ -259,7 +277,7 @@ def _is_entered(gray: _Gray, picture: Window) -> bool:
     return bool(is_tall.any() or is_thick.any() or crossing.any())
 
 
-def _is_enlarged_copy(gray: _Gray, picture: Window) -> bool:
+def _is_enlarged_copy(gray: _Brightness, picture: Window) -> bool:
     """Whether the area around a picture is that picture again: enlarged about its center, blurred, perhaps darker."""
     width, height = size = network_size(gray.shape[1], gray.shape[0], _COPY_SIDE, 1, fewest=4)
     is_other = 255 * _find_things(gray, picture)
@@ -272,11 +290,11 @@ def _is_enlarged_copy(gray: _Gray, picture: Window) -> bool:
         means = (image * is_bar).sum(along, keepdims=True) / np.maximum(is_bar.sum(along, keepdims=True), 1)
         return np.asarray((image - means)[is_bar], np.float64)
 
-    bars = read_bars(downscale(gray, size))
+    bars, inside = read_bars(downscale(gray.pixels, size)), gray.pixels[picture]
     # A little of the bars is easily like the picture by chance, as some tiles of a wall are.
-    if is_bar.mean() < 0.4 * (1 - gray[picture].size / gray.size) or bars.std() < 1:
+    if is_bar.mean() < 0.4 * (1 - inside.size / gray.size) or bars.std() < 1:
         return False
-    stretched, stretch = downscale(gray[picture], size).astype(np.float32), np.divide(gray.shape, gray[picture].shape)
+    stretched, stretch = downscale(inside, size).astype(np.float32), np.divide(gray.shape, inside.shape)
     for zoom in np.ones(2), *np.outer(_COPY_ZOOMS, stretch.max() / stretch[::-1]):
         matrix = np.column_stack([np.diag(zoom), np.array([width - 1, height - 1]) / 2 * (1 - zoom)])
         enlarged = cv2.warpAffine(stretched, matrix, size, borderMode=cv2.BORDER_REPLICATE)

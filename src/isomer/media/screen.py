@@ -29,9 +29,11 @@ class Screen(NamedTuple):
 
 def find_screen(colors: NDArray[np.float32], is_background: Mask) -> Screen | None:
     """Return the screen in samples of a frame, RGB in levels of 8 bits [h, w, 3]; None if there is none."""
-    if is_background.mean() < _MIN_BACKGROUND:
+    background = np.count_nonzero(is_background)
+    if background / is_background.size < _MIN_BACKGROUND:
         return None
-    if np.mean((colors[..., 1:] > colors[..., :1] + SCREEN_TINT * _DULL).any(2), where=is_background) < _UNEVEN:
+    is_tinted = np.maximum(colors[..., 1], colors[..., 2]) > colors[..., 0] + SCREEN_TINT * _DULL
+    if np.count_nonzero(is_tinted & is_background) / background < _UNEVEN:
         return None  # most videos end here, before the slow median
     color = np.median(colors[is_background], 0)
     channel = 1 + int(color[2] > color[1])  # never red: before a warm color, fingers would turn gray

@@ -251,7 +251,7 @@ def test_pixels_are_computed_as_in_the_training() -> None:
     image = np.dstack([rng.integers(0, 256, (2 * TILE, 2 * TILE), np.uint8)] * 3)
     outputs = np.float32([rng.uniform(0.2, 0.8, (TILE, TILE)), rng.uniform(-0.1, 0.1, (TILE, TILE))])
     expected = train.enlarge(torch.from_numpy(outputs)[None], torch.from_numpy(image)[None])[0, 0].clamp(0, 1)
-    actual = enlarge(Grid(2, *outputs, np.zeros((1, 1), np.uint8)), RGBImage(image))
+    actual = enlarge(Grid(2, *outputs, np.zeros((1, 1), np.uint8), RGBImage(image).luma((TILE, TILE))), RGBImage(image))
     np.testing.assert_allclose(actual / 255, expected, atol=0.035)  # a haze of 0.03 is removed
 
 
@@ -262,7 +262,7 @@ def test_pixels_get_the_detail_of_luma_up_to_the_borders(cell: int, size: tuple[
     outputs = np.float32([rng.uniform(0.2, 0.8, (rows, columns)), rng.uniform(-0.1, 0.1, (rows, columns))])
     alpha, slope, smooth = (cv2.resize(np.float32(x), image.size) for x in (*outputs, image.luma((columns, rows))))
     expected = (alpha + 4 * slope * (image.planes[0][..., 0] - smooth) / 255 - 0.03) / 0.94
-    actual = enlarge(Grid(cell, *outputs, np.zeros((1, 1), np.uint8)), image)
+    actual = enlarge(Grid(cell, *outputs, np.zeros((1, 1), np.uint8), image.luma((columns, rows))), image)
     np.testing.assert_allclose(actual, 255 * expected.clip(0, 1), atol=0.6)
 
 

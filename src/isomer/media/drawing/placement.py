@@ -104,9 +104,10 @@ def paste(image: NDArray[Any], box: PixelBox, size: Size, *, is_photo: bool = Fa
         image = cv2.resize(image, (width, height), interpolation=cv2.INTER_AREA)
     scale = np.array([box.width / width, box.height / height])
     matrix = np.column_stack([np.diag(scale), np.add(box[:2], (scale - 1) / 2)])
-    result = cv2.warpAffine(
-        image, matrix, size, None, cv2.INTER_CUBIC if is_photo else cv2.INTER_LINEAR, cv2.BORDER_REPLICATE
-    )
+    interpolation = cv2.INTER_CUBIC if is_photo else cv2.INTER_LINEAR
+    if (width, height) == box[2:]:  # whole pixels only move, which takes far less time
+        interpolation = cv2.INTER_NEAREST
+    result = cv2.warpAffine(image, matrix, size, None, interpolation, cv2.BORDER_REPLICATE)
     if not is_photo:
         result[: max(box.top, 0)] = result[max(box.top + box.height, 0) :] = 0
         result[:, : max(box.left, 0)] = result[:, max(box.left + box.width, 0) :] = 0

@@ -51,6 +51,10 @@ class DecodedImage(LazyArray[np.uint8]):
     def resize(self, size: Size, window: Window | None = None) -> Image:
         """Return RGB of the image or of a part of it at a size, uint8 [h, w, 3]."""
 
+    def resize_with_luma(self, size: Size, window: Window | None = None) -> tuple[Image, Image]:
+        """Return the results of `resize` and of `luma`, which may share their work."""
+        return self.resize(size, window), self.luma(size, window)
+
     @abstractmethod
     def sample(self, size: Size) -> Image:
         """Return RGB at a size by the nearest pixels, uint8 [h, w, 3], which is far faster than `resize`."""
@@ -110,8 +114,13 @@ class YUVImage(DecodedImage):
 
     def resize(self, size: Size, window: Window | None = None) -> Image:
         """See `DecodedImage`."""
+        return self.resize_with_luma(size, window)[0]
+
+    def resize_with_luma(self, size: Size, window: Window | None = None) -> tuple[Image, Image]:
+        """See `DecodedImage`."""
+        luma = self.luma(size, window)
         chroma = (_fit(plane[halve_window(window)] if window else plane, size) for plane in self.planes[1:])
-        return self._to_rgb([self.luma(size, window), *chroma])
+        return self._to_rgb([luma, *chroma]), luma
 
     def sample(self, size: Size) -> Image:
         """See `DecodedImage`."""

@@ -71,10 +71,13 @@ class FrameGeometry:
         return np.ascontiguousarray(self._turn(image[self._window]))
 
     def apply_to_planes(self, planes: Planes) -> Planes:
-        """Return copies of the planes, cropped and upright; it needs `keeps_planes`."""
+        """Return the planes cropped, upright and contiguous; it needs `keeps_planes`.
+
+        At the usual widths they stay in the decoder's memory, which it does not use again while they live.
+        """
         luma, *chroma = planes
         cropped = luma[self._window], *(plane[halve_window(self._window)] for plane in chroma)
-        return [np.array(self._turn(plane), order="C") for plane in cropped]
+        return [np.ascontiguousarray(self._turn(plane)) for plane in cropped]
 
     def _turn(self, image: NDArray[_Level]) -> NDArray[_Level]:
         # OpenCV is several times as fast as a copy of NumPy's views.

@@ -20,8 +20,9 @@ from isomer.media.images.decoded import Image
 from isomer.media.images.yuv import LUMA
 from isomer.runtime.networks.edges import SLOPE_UNIT, TILE, compute_trust
 
-_MAX_CHANGE = 8  # levels by which any 8 x 8 cells of a tile at rest may change on average
-_CHANGE_WEIGHTS = np.array([1, 1, 1, 0.25], np.float32)  # of RGB and of the map, whose outline has full contrast
+# Levels by which any 8 x 8 cells of a tile at rest may change on average: of RGB, and of the map, whose outline has
+# full contrast.
+_MAX_CHANGE = np.array([8, 8, 8, 32], np.uint8)
 _AROUND = np.ones((5, 5), np.uint8)  # cells around a change of the map in which the last alpha is not trusted
 _SURE, _PATCH = 64, np.ones((7, 7), np.uint8)  # levels from 0 or 255 up to which a cell is sure; a patch of others
 _AROUND_PATCH = np.ones((9, 9), np.uint8)
@@ -42,13 +43,13 @@ class Tile(NamedTuple):
         if (now := inputs[self.window]).shape != self.inputs.shape:  # the finer grid has become smaller
             return False
         change = cv2.resize(cv2.absdiff(now, self.inputs), (8, 8), interpolation=cv2.INTER_AREA)
-        return bool((change * _CHANGE_WEIGHTS).max() <= _MAX_CHANGE)
+        return not np.count_nonzero(change > _MAX_CHANGE)
 
     def follow(self, inputs: Image) -> NDArray[np.float32]:
         """Return the outputs for these inputs: alpha changes with luma."""
         outputs = np.array(self.outputs, np.float32)
         change = cv2.subtract(inputs[self.window], self.inputs, dtype=cv2.CV_32F)
-        outputs[0] += outputs[1] * np.matmul(change, _RGB_TO_ALPHA)
+        outputs[0] += outputs[1] * (change.reshape(-1, 4) @ _RGB_TO_ALPHA).reshape(TILE, TILE)  # one product, not 64
         return outputs
 
 

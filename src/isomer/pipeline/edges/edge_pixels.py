@@ -31,6 +31,7 @@ class Grid(NamedTuple):
     alpha: NDArray[np.float32]  # before it is clipped to [0, 1]
     slope: NDArray[np.float32]  # of alpha by luma, in `SLOPE_UNIT`
     is_far: Image  # whether no tile reaches the cell
+    luma: Image  # mean of the cell's pixels
 
 
 @timed("upsample")
@@ -51,10 +52,10 @@ def enlarge(grid: Grid, image: DecodedImage) -> Image:
     result = mask[::_BLOCK, ::_BLOCK].repeat(side, 1).repeat(side, 0)
     if len(y):
         luma, (black, white) = image.luma(image.size), image.luma_range
-        means = image.luma((columns, rows), np.s_[0 : rows * grid.cell, 0 : columns * grid.cell])
         cells = (columns * _list_cells(y, rows)[..., None] + _list_cells(x, columns)[:, None]).reshape(len(y), -1)
         alpha, slope, smooth = (
-            plane.take(cells).astype(np.float32) @ _bilinear_weights(grid.cell) for plane in (*grid[1:3], means)
+            plane.take(cells).astype(np.float32, copy=False) @ _bilinear_weights(grid.cell)
+            for plane in (grid.alpha, grid.slope, grid.luma)
         )
         slope *= _take_blocks(luma, y, x, side) - smooth
         soft = _to_levels(alpha, slope, SLOPE_UNIT / (white - black))
@@ -80,7 +81,8 @@ def _to_levels(alpha: NDArray[np.float32], detail: NDArray[np.float32], weight: 
 
 def _list_cells(blocks: NDArray[np.intp], count: int) -> NDArray[np.intp]:
     """Return the rows, or the columns, of the cells in and around blocks, of a grid that has `count`."""
-    return np.asarray((_BLOCK * blocks[:, None] + np.arange(-1, _BLOCK + 1)).clip(0, count - 1), np.intp)
+    cells = _BLOCK * blocks[:, None] + np.arange(-1, _BLOCK + 1)
+    return np.asarray(np.minimum(np.maximum(cells, 0), count - 1), np.intp)  # `clip` takes several times as long
 
 
 @lru_cache

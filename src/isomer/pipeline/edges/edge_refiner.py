@@ -9,7 +9,7 @@ from __future__ import annotations
 import math
 from collections.abc import Callable, Iterator, Sequence
 from functools import cache, cached_property
-from itertools import count, product
+from itertools import count
 
 import cv2
 import numpy as np
@@ -21,6 +21,7 @@ from isomer.masks import Mask, Window, find_outline, find_window, join_windows, 
 from isomer.media import Frame, SegmentedFrame
 from isomer.media.images.decoded import DecodedImage, Image
 from isomer.media.images.resize import downscale
+from isomer.media.images.tiles import max_pool
 from isomer.media.matte import Matte, SoftAlpha, to_alpha
 from isomer.objects.cropping import find_part, place_in_frame
 from isomer.pipeline.edges.edge_memory import CarriedTiles, EdgeMemory, Tile
@@ -37,7 +38,7 @@ _GRID = 384  # the first grid has about this many cells squared; a coarser one l
 _HAIR_GRID = 512  # the same for the finer grid in hair
 _MARGIN = 8  # cells between the outline and the border of its tile, at least
 # Tiles per network call. Each size is compiled on its own; a tile takes a fifth less time in the largest.
-_BATCH_SIZES = (8, 2)
+_BATCH_SIZES = (8, 4, 2)
 _MIN_WEIGHT = 0.05  # of the tiles in a cell, below which the map takes over
 _MIN_FINE_WEIGHT = 0.25  # the same on the finer grid, which fades into the first one in the margin of its tiles
 _MIN_HAIR = 128  # value of the map of hair from which on an outline gets the finer grid
@@ -157,7 +158,7 @@ class EdgeRefiner:
         columns, rows = width // cell, height // cell
         covered = values[: round(len(values) * rows * cell / height), : round(values.shape[1] * columns * cell / width)]
         rough, hair = downscale(covered, (columns, rows)), np.asarray(cv2.resize(hair, (columns, rows)), np.uint8)
-        colors = image.resize((columns, rows), np.s_[0 : rows * cell, 0 : columns * cell])
+        colors, luma = image.resize_with_luma((columns, rows), np.s_[0 : rows * cell, 0 : columns * cell])
         borders = _MARGIN, max(_MARGIN, TILE - rows), _MARGIN, max(_MARGIN, TILE - columns)
         inputs, padded, hair = (
             np.asarray(cv2.copyMakeBorder(plane, *borders, cv2.BORDER_REFLECT), np.uint8)
@@ -180,12 +181,12 @@ class EdgeRefiner:
         slope, is_far = np.zeros(padded.shape, np.float32), np.ones_like(padded)
         if windows:
             box, min_weight = join_windows(windows), _MIN_FINE_WEIGHT if is_finer else _MIN_WEIGHT
-            alpha[box], slope[box], is_far[box] = _join_tiles(windows, outputs, alpha[box], min_weight)
+            alpha[box], slope[box], is_far[box] = _join_tiles(windows, outputs, box, alpha[box], min_weight)
             if self.edges != "matte" and not is_finer:
                 clear_haze(alpha[box], slope[box], inputs[box], math.hypot(rows, columns))
         if not is_finer:
             memory.keep(inputs, alpha)
-        return Grid(cell, alpha[inner], slope[inner], is_far[inner])
+        return Grid(cell, alpha[inner], slope[inner], is_far[inner], luma)
 
     def _compute_tiles(
         self, inputs: Image, hair: Image, windows: list[Window], carried: CarriedTiles | None
@@ -244,14 +245,17 @@ def _find_finer_part(outline: Image) -> Window | None:
 
 
 def _join_tiles(
-    windows: Sequence[Window], outputs: Sequence[NDArray[np.float32]], rough: NDArray[np.float32], min_weight: float
+    windows: Sequence[Window],
+    outputs: Sequence[NDArray[np.float32]],
+    box: Window,
+    rough: NDArray[np.float32],
+    min_weight: float,
 ) -> tuple[NDArray[np.float32], NDArray[np.float32], Mask]:
     """Return the weighted means of alpha and its slope, and where no tile reaches, all for the box around the tiles.
 
     A rough alpha of that box gets the weight by which the tiles fall short of `min_weight`.
     """
     sums, weights = np.zeros((2, *rough.shape), np.float32), np.zeros(rough.shape, np.float32)
-    box = join_windows(windows)
     for window, output in zip(windows, outputs, strict=True):
         rows, columns = locate_window(window, box)
         sums[:, rows, columns] += output
@@ -289,9 +293,10 @@ def _find_steps(values: Image) -> Image:
 def _place_tiles(outline: Image) -> Iterator[Window]:
     """Yield tiles that cover an outline, which they erase. Each is centered on its part, to show both sides."""
     step, (height, width) = TILE - 2 * _MARGIN, outline.shape
-    for top, left in product(range(_MARGIN, height, step), range(_MARGIN, width, step)):
+    corners = _MARGIN + step * np.argwhere(max_pool(outline[_MARGIN:, _MARGIN:], step))
+    for top, left in corners.tolist():
         x, y, columns, rows = cv2.boundingRect(outline[top : top + step, left : left + step])
-        if columns:
+        if columns:  # an earlier tile may have covered it
             y = min(max(top + y + (rows - TILE) // 2, 0), height - TILE)
             x = min(max(left + x + (columns - TILE) // 2, 0), width - TILE)
             outline[y + _MARGIN : y + TILE - _MARGIN, x + _MARGIN : x + TILE - _MARGIN] = 0
