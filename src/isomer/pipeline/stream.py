@@ -31,7 +31,7 @@ from isomer.media.labels import replace_ids
 from isomer.media.reading.sampling import chain_frames
 from isomer.objects.cropping import crop_frames, restore_maps
 from isomer.objects.filling.filler import Filler
-from isomer.objects.filling.frame_detail import TrackedDetail
+from isomer.objects.filling.frame_detail import NetworkDetail
 from isomer.objects.frame_maps import FrameMaps
 from isomer.objects.regions.frame_tracker import track_stream
 from isomer.objects.tracking.tracked_frames import track_frames
@@ -159,7 +159,7 @@ class Stream:
 
         # Fill in the frames between the key frames along the flow. Where that fails, SAM 2 reads a small close-up. It
         # may lose a limb that the flow would only smear, so hiding does without. Intervals are filled side by side.
-        detail = TrackedDetail(networks.detail, preset.key_detail)
+        detail = NetworkDetail(networks.detail, preset.key_detail)
         filler = Filler(detail, None if is_generous else networks.sam)
         filled_intervals = threads.map(partial(fill_interval, filler), intervals, count_workers())
         maps: Iterator[FrameMaps] = chain.from_iterable(filled_intervals)

@@ -10,7 +10,7 @@ from isomer import Segmenter
 from isomer.flow.correspondence import Correspondence, IntermediateFrame
 from isomer.flow.interpolation import Interpolator, find_way
 from isomer.objects.filling.filler import PreviousFrame
-from isomer.objects.filling.frame_detail import TrackedDetail
+from isomer.objects.filling.frame_detail import NetworkDetail
 from isomer.options import QUALITY_PRESETS
 
 
@@ -23,7 +23,7 @@ def draw_arm(confidence, step_confidence):
     link = Correspondence(np.zeros((120, 160, 2), np.float32), confidence)
     previous = PreviousFrame(np.full_like(before, 0.6), lambda: link._replace(confidence=step_confidence))
     interpolator = Interpolator(IntermediateFrame(Mock(), 0.75, link, link), before.shape)
-    return TrackedDetail(Mock(return_value=np.full_like(before, 0.1)), 0).draw_between(
+    return NetworkDetail(Mock(return_value=np.full_like(before, 0.1)), 0).draw_between(
         interpolator, before, after, previous
     )
 
@@ -48,7 +48,7 @@ def test_detail_changes_slowly_where_the_picture_is_that_of_the_frame_before():
 def test_a_key_frame_takes_detail_by_its_weight(weight, expected):
     rough = np.tile(np.float32([0.9, 0.6]), (8, 4))
     refiner = Mock(return_value=np.full((16, 16), 0.2, np.float32))
-    drawn = TrackedDetail(refiner, weight).draw_key(MagicMock(), 0, rough)
+    drawn = NetworkDetail(refiner, weight).draw_key(MagicMock(), 0, rough)
     np.testing.assert_allclose(drawn, np.tile(expected, (8, 4)), atol=1e-6)
 
 
@@ -58,7 +58,7 @@ def test_a_frame_with_a_small_close_up_is_all_detail(is_on, expected):
     link = Correspondence(np.zeros((8, 8, 2), np.float32), np.ones_like(rough))
     interpolator = Interpolator(IntermediateFrame(Mock(), 0.5, link, link), rough.shape)
     refiner = Mock(return_value=np.full((16, 16), 0.2, np.float32), is_on=is_on)
-    np.testing.assert_allclose(TrackedDetail(refiner, 0).draw_small(interpolator, rough, rough, rough), expected)
+    np.testing.assert_allclose(NetworkDetail(refiner, 0).draw_small(interpolator, rough, rough, rough), expected)
 
 
 def test_the_stream_blends_detail_into_the_frames_of_the_tracker(color_sam, monkeypatch):

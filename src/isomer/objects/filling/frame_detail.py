@@ -1,11 +1,11 @@
-"""Detail for filling. In the tracker's maps it counts only where they are weak: elsewhere it would let parts blink."""
+"""Where the detail network counts in filled frames, with and without the tracker: only where their maps are weak."""
 
 from __future__ import annotations
 
 import cv2
 import numpy as np
 
-from isomer.flow.correspondence import IntermediateFrame
+from isomer.flow.correspondence import Correspondence, IntermediateFrame
 from isomer.flow.frame_window import FrameWindow
 from isomer.flow.interpolation import Interpolator
 from isomer.flow.warp import locate_sources, look_up, resize_map
@@ -18,8 +18,8 @@ _MAX_OUTLINE_DOUBT = 0.2  # mean doubt of the flow on the outline above which a 
 _INERTIA = np.float32(0.6)  # weight of the frame before in the detail, where the picture is the same
 
 
-class TrackedDetail(Detail):
-    """Draws the frames between key frames, and the key frames of the tracker.
+class NetworkDetail(Detail):
+    """Adds the network's detail to the frames between key frames, and to the key frames of the tracker.
 
     Args:
         refiner: Adds the detail.
@@ -47,19 +47,19 @@ class TrackedDetail(Detail):
     def draw_between(
         self, interpolator: Interpolator, before: Probability, after: Probability, previous: PreviousFrame | None
     ) -> Probability:
-        """Return the map of a frame between two with maps, with detail where the flow fails."""
+        """Return the map of a frame between two with maps, with detail if the flow fails on its outline."""
         rough = interpolator.draw_object(before, after)
         doubt = 1 - interpolator.crop(interpolator.between.measure_reliability())
         if not self._refiner.is_on or cv2.mean(doubt, find_outline(rough >= 0.5))[0] <= _MAX_OUTLINE_DOUBT:
             return interpolator.paste(rough)
-        if previous is None:  # the main network's outlines are less exact than SAM 2's, and gain from all the detail
+
+        # The main network's outlines are less exact than the detail, so they take all of it. SAM 2's are more exact,
+        # so they take it only where the flow fails. Each way scores lower with the rule of the other.
+        if previous is None:
             return self._refine(interpolator.between, interpolator.paste(rough), before, after)
         link = previous.estimate_link()
         detailed = self._refine(interpolator.between, interpolator.paste(rough), before, after, (previous.drawn, link))
-        # Where the picture is that of the frame before, a new opinion would be flicker.
-        last = look_up(previous.drawn, locate_sources(link.flow, before.shape, interpolator.window))
-        inertia = _INERTIA * cv2.blur(interpolator.crop(link.confidence), (5, 5))
-        steady = cv2.blendLinear(last, detailed[interpolator.window], inertia, 1 - inertia)
+        steady = _hold_steady(detailed, previous.drawn, link, interpolator)
         return interpolator.paste(rough + doubt * (steady - rough))
 
     @timed("detail")
@@ -69,3 +69,12 @@ class TrackedDetail(Detail):
         frame, _, *links = between
         known = [*zip((before, after), links, strict=True), *more]
         return resize_map(self._refiner(frame.decoded, rough, links, known), *rough.shape)
+
+
+def _hold_steady(
+    detailed: Probability, previous: Probability, link: Correspondence, interpolator: Interpolator
+) -> Probability:
+    """Return the window of a map, blended with the frame before: in the same picture, a change would be flicker."""
+    carried = look_up(previous, locate_sources(link.flow, detailed.shape, interpolator.window))
+    inertia = _INERTIA * cv2.blur(interpolator.crop(link.confidence), (5, 5))
+    return np.asarray(cv2.blendLinear(carried, detailed[interpolator.window], inertia, 1 - inertia), np.float32)

@@ -16,7 +16,7 @@ from isomer.flow.shot import Shot
 from isomer.masks import Mask, Probability, probability_from_uint8, touched_regions
 from isomer.objects.filling.detail import DetailRefiner
 from isomer.objects.filling.filler import Filler
-from isomer.objects.filling.frame_detail import TrackedDetail
+from isomer.objects.filling.frame_detail import NetworkDetail
 from isomer.objects.tracking.close_up import CERTAIN
 from isomer.objects.tracking.key_tracker import KeyFrameTracker
 from isomer.objects.tracking.prompted import PromptedGroup
@@ -55,7 +55,7 @@ class WholeObjectTracker(KeyFrameTracker):
         self.shot, self._preset = shot, replace(preset, tracking=preset.tracking or QualityPreset.tracking)
         super().__init__(sam, shot, self._preset.tracking)
         refiner = DetailRefiner(preset.detail, runtime, is_parallel=True)
-        self._filler = Filler(TrackedDetail(refiner, preset.key_detail), sam)
+        self._filler = Filler(NetworkDetail(refiner, preset.key_detail), sam)
 
     def track(self, mask: Mask, positions: range, read_stored: ReadMask | None = None) -> Iterator[TrackedFrame]:
         """Yield an object in all frames of some positions but the first.

@@ -11,7 +11,7 @@ from isomer.media import Frame
 from isomer.objects.faint_objects import add_faint_objects
 from isomer.objects.filling.detail import DetailRefiner, KnownMap
 from isomer.objects.filling.filler import FilledFrame, fill_frame
-from isomer.objects.filling.frame_detail import TrackedDetail
+from isomer.objects.filling.frame_detail import NetworkDetail
 from isomer.objects.frame_maps import FrameMaps
 from isomer.objects.main_object import keep_main_object
 from isomer.pipeline.maps.key_intervals import KeyFrame
@@ -74,7 +74,7 @@ def _fill_interval(
     frames: IntermediateFrames, before: _Layers, after: _Layers, refiner: DetailRefiner, fetch: Callable[[Frame], Frame]
 ) -> Iterator[FrameMaps]:
     """Yield the maps of the frames between two key frames."""
-    detail = TrackedDetail(refiner, key_weight=0)
+    detail = NetworkDetail(refiner, key_weight=0)
     before = [layer._replace(united=resize_map(layer.united, *after[0].united.shape)) for layer in before]
     ends = [(before[0], after[0])]
     if len(before) > 1 or len(after) > 1:
