@@ -123,9 +123,10 @@ def _read_store(store: Store) -> SegmentedFrames:
         store.fill()  # which only says that the maps are those of an earlier run
         yield from read_results(frames, store.results, options)
     else:
+        maps = prefetch(store.follow(), min(options.ahead, 1))  # else the edges, the slowest step, would store them too
         with (
             StoredEdges(store.results, options) as stored,
-            closing(store.stream.add_edges(store.follow(), stored_edges=stored)) as segmented,
+            closing(store.stream.add_edges(maps, stored_edges=stored)) as segmented,
         ):
             yield from _warn_if_empty(segmented, options.threshold, frames)
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 import mmap
 import os
 import re
+from functools import lru_cache
 from pathlib import Path
 
 from isomer.weights import BUNDLED_WEIGHTS
@@ -21,14 +22,17 @@ def list_model_files(file: Path) -> list[Path]:
     if file.suffix == ".xml":
         others = [file.with_suffix(".bin")]
     elif file.suffix == ".onnx":
-        others = [file.parent / name for name in _list_external_data(file)]
+        status = file.stat()
+        names = _list_external_data(file, (status.st_ino, status.st_size, status.st_mtime_ns, status.st_ctime_ns))
+        others = [file.parent / name for name in names]
     else:  # a checkpoint leaves out the frozen encoder
         others = [BUNDLED_WEIGHTS / "dinov2.onnx"]
     return [file, *filter(os.path.isfile, others)]
 
 
-def _list_external_data(graph: Path) -> list[str]:
-    """Return the names of the files in which an ONNX graph has tensors."""
+@lru_cache
+def _list_external_data(graph: Path, state: tuple[int, ...]) -> list[str]:
+    """Return the names of the files in which an ONNX graph has tensors; it is read once in each `state` of its file."""
     if not graph.stat().st_size:  # which cannot be mapped
         return []
     names = set()

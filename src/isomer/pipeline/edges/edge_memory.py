@@ -83,7 +83,7 @@ class EdgeMemory:
     def __init__(self, is_tracked: bool = True) -> None:
         self._is_tracked = is_tracked
         self.tiles: dict[bool, list[Tile]] = {False: [], True: []}
-        self._last: Image | None = None  # gray, the map and alpha: three planes are warped as fast as one
+        self._last: Image | None = None  # gray, the map, and alpha twice: four planes are warped faster than three
 
     def clear(self) -> None:
         """Forget everything."""
@@ -91,7 +91,8 @@ class EdgeMemory:
 
     def keep(self, inputs: Image, alpha: NDArray[np.float32]) -> None:
         """Keep a grid's RGB and map, [h, w, 4], and its alpha before clipping."""
-        planes = [_to_gray(inputs), cv2.extractChannel(inputs, 3), _to_levels(alpha)]
+        levels = _to_levels(alpha)
+        planes = [_to_gray(inputs), cv2.extractChannel(inputs, 3), levels, levels]
         self._last = np.asarray(cv2.merge(planes), np.uint8)
 
     def carry(self, inputs: Image, windows: list[Window]) -> CarriedTiles | None:
@@ -103,7 +104,7 @@ class EdgeMemory:
         pixels = pixel_grid(*inputs.shape[:2])
         sources = np.concatenate([pixels[window] + flow[locate_window(window, box)] for window in windows])
         tiles = np.concatenate([inputs[window] for window in windows])
-        old_gray, old_map, alpha = (np.asarray(p, np.uint8) for p in cv2.split(look_up(self._last, sources)))
+        old_gray, old_map, alpha, _ = (np.asarray(p, np.uint8) for p in cv2.split(look_up(self._last, sources)))
         values = np.asarray(cv2.extractChannel(tiles, 3), np.uint8)
         # Where the map has changed its mind, as after a correction, the last alpha shall not hold it back.
         is_same = cv2.dilate(cv2.absdiff(values, old_map), _AROUND) <= 128
