@@ -61,7 +61,7 @@ def read_image(path: str | Path, max_pixels: int = MAX_PIXELS) -> NDArray[np.uin
     straight = _decode_transparent_tiff(data, path, max_pixels)
     mode = cv2.IMREAD_COLOR
     image = _decode(data, mode, path, max_pixels) if straight is None else _reduce(straight, mode)
-    return to_srgb(np.ascontiguousarray(image[..., ::-1], np.uint8), data, path)
+    return to_srgb(swap_red_and_blue(np.asarray(image, np.uint8)), data, path)
 
 
 def read_alpha(path: str | Path, shape: tuple[int, ...], max_pixels: int = MAX_PIXELS) -> NDArray[np.uint8] | None:
@@ -143,15 +143,18 @@ def turn_upright(image: NDArray[Any], data: bytes) -> NDArray[Any]:
     return np.ascontiguousarray(image[::rows, ::columns])
 
 
+def swap_red_and_blue(image: NDArray[Any]) -> NDArray[Any]:
+    """Return RGB or RGBA in OpenCV's order, or the other way; NumPy takes over ten times as long for this."""
+    conversion = cv2.COLOR_RGB2BGR if image.shape[2] == 3 else cv2.COLOR_RGBA2BGRA
+    return np.asarray(cv2.cvtColor(image, conversion), image.dtype)
+
+
 def encode_image(image: NDArray[np.unsignedinteger[Any]], suffix: str = ".png") -> bytes:
     """Encode an image, gray [H, W], RGB [H, W, 3] or RGBA [H, W, 4], in the format of a suffix.
 
     Images are uint8; PNG can also store uint16.
     """
-    if image.ndim == 3:
-        order = (2, 1, 0, 3)[: image.shape[2]]
-        image = np.ascontiguousarray(image[..., order])
-    _, data = cv2.imencode(suffix, image)
+    _, data = cv2.imencode(suffix, swap_red_and_blue(image) if image.ndim == 3 else image)
     return data.tobytes()
 
 

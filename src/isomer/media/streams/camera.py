@@ -13,6 +13,7 @@ import numpy as np
 
 from isomer.errors import InputError
 from isomer.media.frame import Frame
+from isomer.media.images.files import swap_red_and_blue
 
 CAMERA_SIZE = 1280, 720
 """Width and height that a camera is asked for; by itself it would take 640 x 480 on Linux."""
@@ -52,6 +53,6 @@ class Camera:
                 is_read, image = self._capture.read()
                 if not is_read:
                     return
-                yield Frame(index, np.ascontiguousarray(image[..., ::-1], np.uint8), 0.0, f"{index:05d}")
+                yield Frame(index, swap_red_and_blue(np.asarray(image, np.uint8)), 0.0, f"{index:05d}")
         finally:
             self._capture.release()

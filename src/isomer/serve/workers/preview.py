@@ -167,7 +167,7 @@ def start_rendering(source: Source, results: Results, options: VideoOptions) -> 
 
 
 def _reduce(frame: Frame, source: Source) -> Frame:
-    return frame.replace(image=_resize(frame.image, preview_size(source)), load_image16=None)
+    return frame.replace(image=frame.decoded.resize(preview_size(source)), load_image16=None)
 
 
 _load_refiner = cache(EdgeRefiner)
