@@ -61,8 +61,9 @@ def test_shards_run_on_while_a_restart_would_lose_something(color_sam, tmp_path,
     assert all(maps.values[82, 198] > 127 for maps in whole[60:180])
 
     write_images(tmp_path / "clip", frames)
-    worker, folder = BatchWorker(BatchOptions()), tmp_path / "shards"
-    worker._stream = create_stream()
+    worker, folder = BatchWorker(BatchOptions(tracking=448, detail=0, size=128)), tmp_path / "shards"
+    use_main_network(ColorBackend())
+    worker.load()
     shards = split(length, INTERVAL, is_tracked=True)
     assert len(shards) > 1
     for shard in shards:
@@ -101,8 +102,10 @@ def test_a_late_object_is_traced_back_into_the_shard_before(color_sam, tmp_path)
 def test_a_stopped_shard_goes_on_with_the_same_maps(color_sam, tmp_path, tracking, start):
     box = MovingBox(RED, (60, 100), lambda n: (20 + 2 * abs(n % 120 - 60), 50))
     write_images(tmp_path / "clip", [frame for frame, _ in render_boxes([box], start + 130)])
-    worker, video = BatchWorker(BatchOptions()), Video(tmp_path / "clip", tmp_path / "out")
-    worker._stream = Segmenter(backend=RedBackend(), tracking=tracking, detail=0, size=128)._stream
+    worker = BatchWorker(BatchOptions(tracking=tracking, detail=0, size=128))
+    video = Video(tmp_path / "clip", tmp_path / "out")
+    use_main_network(RedBackend())
+    worker.load()
     shard = Shard(start, None, bool(tracking), start)
 
     worker.segment_shard(video, tmp_path / "whole", shard)

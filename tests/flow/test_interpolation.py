@@ -9,6 +9,7 @@ import cv2
 import numpy as np
 import pytest
 from numpy.typing import NDArray
+from stand_ins.work import count_work
 
 from isomer.datasets.synthetic.car_scene import draw_scene
 from isomer.datasets.synthetic.clip import SceneSource
@@ -187,16 +188,9 @@ def test_the_segmenter_interpolates_between_its_own_maps(network: Isomer, batch:
 def test_key_interval_1_runs_the_network_on_every_frame(network: Isomer) -> None:
     frames = list(SceneSource(draw_scene(np.random.default_rng(0), (128, 96)), 9))
     segmenter = Segmenter(network, size=96, tracking=0, detail=0, device="cpu", key_interval=1, edges="map")
-    frame_count = 0
-    run = segmenter._stream._networks.main._backend.start
 
-    def count_frames(*inputs: NDArray[np.uint8]) -> object:
-        nonlocal frame_count
-        frame_count += len(inputs[0])
-        return run(*inputs)
-
-    segmenter._stream._networks.main._backend.start = count_frames  # type: ignore[method-assign, assignment]
-    assert len(list(segmenter(frames))) == frame_count == 9
+    runs = count_work("running the main network")
+    assert len(list(segmenter(frames))) == len(runs) == 9
 
 
 @pytest.mark.heavy

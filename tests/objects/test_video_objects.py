@@ -11,6 +11,8 @@ import numpy as np
 import pytest
 from drawn_objects import BLUE, BOXES, HEIGHT, RED, WIDTH, MovingBox, Position, render_boxes
 from palettes import read_palette
+from stand_ins.networks import keep_every_region
+from stand_ins.tracking import compare_objects_by, cut_before_every_frame
 
 from isomer.errors import ArgumentError
 from isomer.flow.backward import add_backward_flow
@@ -54,11 +56,9 @@ def test_different_object_that_comes_later_gets_a_new_id() -> None:
 
 
 @pytest.mark.parametrize(("likeness", "ids"), [(0.9, [1, 1]), (0.7, [1, 1]), (0.3, [1, 2])])
-def test_colors_do_not_decide_who_is_who_after_a_cut(likeness: float, ids: list[int], monkeypatch) -> None:
-    monkeypatch.setattr("isomer.objects.likeness.ObjectView.compare", lambda *_: likeness)
-    monkeypatch.setattr(
-        "isomer.objects.regions.video_tracker.add_backward_flow", lambda f: zip(f, [None, None], strict=True)
-    )
+def test_colors_do_not_decide_who_is_who_after_a_cut(likeness: float, ids: list[int]) -> None:
+    compare_objects_by(lambda *_: likeness)
+    cut_before_every_frame()
     frames = [frame for frame, _ in render_boxes([MovingBox(RED, (60, 50), fixed_at(20, 40))], 2)]
     assert [frame.labels.max() for frame in track_objects(frames)] == ids
 
@@ -260,11 +260,9 @@ def test_every_output_contains_only_the_selected_objects(key_interval: int | Non
 
 
 @pytest.mark.heavy
-def test_tracking_without_a_selection_keeps_the_probability_maps(
-    clip: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_tracking_without_a_selection_keeps_the_probability_maps(clip: Path, tmp_path: Path) -> None:
     """Except for the rounding of maps to 8 bits, and small regions, which only tracking keeps."""
-    monkeypatch.setattr("isomer.pipeline.maps.interpolated_frames.keep_main_object", np.copy)
+    keep_every_region()
     segment_video(clip, tmp_path / "plain", formats=["probabilities"], edges="map", tracking=0)
     segment_video(clip, tmp_path / "apart", formats=["probabilities"], objects=True, edges="map", tracking=0)
     for frame in open_frames(clip):

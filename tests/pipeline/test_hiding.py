@@ -7,7 +7,7 @@ import cv2
 import numpy as np
 import pytest
 from drawn_objects import BLUE, RED, ColorBackend, MovingBox, render_boxes
-from stand_ins.networks import lose_detector, use_detector, use_main_network
+from stand_ins.networks import lose_detector, unload_networks_of_server, use_detector, use_main_network
 
 from isomer import segment_video
 from isomer.cli.main import main
@@ -167,7 +167,7 @@ def test_a_job_is_searched_once_when_a_result_hides_everybody():
     folder, limits = Path("job"), Limits()
     scene = film(folder="job/frames")
     tasks.segment(folder, VideoOptions(), limits, lambda *_: None)
-    tasks._load_stream.cache_clear()
+    unload_networks_of_server()
     options = VideoOptions(drop=[1], invert=True, background="pixelate", formats=["composites"])
     assert needs_search(folder, options)
     write_result(folder, ResultRequest("composites", options, 0, ""), Path("out.zip"), limits, 2**30, lambda *_: None)

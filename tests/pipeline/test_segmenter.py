@@ -10,6 +10,7 @@ import numpy as np
 import pytest
 import torch
 import torch.nn.functional as F
+from drawn_objects import ColorBackend
 from numpy.typing import NDArray
 
 from isomer.errors import InputError
@@ -18,7 +19,6 @@ from isomer.media import Frame
 from isomer.media.images.resize import network_size, resize_image
 from isomer.model.network import Isomer
 from isomer.pipeline import Segmenter
-from isomer.pipeline.maps.inference import BatchRunner
 from isomer.runtime.backends.pytorch import TorchBackend
 
 Image = NDArray[np.uint8]
@@ -137,10 +137,11 @@ def test_error_in_any_stage_is_raised_unchanged(network: Isomer, images: list[Im
         if stage == "frames":
             raise OwnError
 
-    failing_segmenter = segmenter(network, **{"flow": raise_error} if stage == "flow" else {})
-    if stage == "network":
-        raise_error.stride, raise_error.workers, raise_error.start = 32, 1, raise_error  # type: ignore[attr-defined]
-        failing_segmenter._stream._networks.main = BatchRunner(raise_error, batch=1, views=1)  # type: ignore[arg-type]
+    class FailingBackend(ColorBackend):
+        start = raise_error
+
+    options = {"frames": {}, "flow": {"flow": raise_error}, "network": {"backend": FailingBackend()}}
+    failing_segmenter = segmenter(network, **options[stage])
     with pytest.raises(OwnError):
         list(failing_segmenter(source()))
     assert no_threads()

@@ -16,6 +16,7 @@ from drawn_objects import BOXES, render_boxes
 from stand_ins.devices import (
     break_cuda,
     compile_for_processor,
+    forget_missing_devices,
     pretend_amx,
     pretend_devices,
     pretend_gpu_driver,
@@ -31,7 +32,7 @@ from isomer.errors import InputError
 from isomer.flow.warp import resize_map
 from isomer.masks import iou
 from isomer.pipeline import Segmenter
-from isomer.runtime import Runtime, create_backend, devices, network
+from isomer.runtime import Runtime, create_backend, devices
 from isomer.runtime.machine import report_lack_of_memory
 from isomer.runtime.network import load_network
 from isomer.runtime.networks.edges import INPUT_CHANNELS
@@ -186,7 +187,7 @@ def test_a_failure_of_cuda_is_named_and_leaves_standard_output_empty(
 
 
 def test_a_device_of_pytorch_alone_is_noted_once(caplog: pytest.LogCaptureFixture) -> None:
-    network._note_missing_device.cache_clear()
+    forget_missing_devices()
     for name in ("free_detail", "raft_small"):
         load_network(name, Runtime("torch", "xpu"))
     assert len(caplog.messages) == 1

@@ -21,6 +21,8 @@ class ColorSam:
 
     def __init__(self) -> None:
         self.encoded = 0  # images so far, without the small ones
+        self.sides: list[int] = []  # of all images that it has encoded
+        self.memorized = 0  # masks so far
         self.sought: list[int] = []  # colors of the objects that it has tracked into an image
 
     def with_own_encoder(self) -> ColorSam:
@@ -28,6 +30,7 @@ class ColorSam:
 
     def encode(self, image: NDArray[np.uint8], side: int = SIDE) -> Features:
         self.encoded += side > SMALL_SIDE
+        self.sides.append(side)
         small = cv2.resize(image, (MASK_SIDE, MASK_SIDE))
         lowest, highest = find_extremes(small)
         saturation = highest - lowest
@@ -40,6 +43,7 @@ class ColorSam:
         return cv2.resize(np.float32(features.fine == 1), (28, 28), interpolation=cv2.INTER_AREA)
 
     def memorize(self, features: Features, mask: Logits | Proposal, like: Memory | None = None) -> Memory:
+        self.memorized += 1
         inside = cv2.resize(mask.logits if isinstance(mask, Proposal) else mask, (MASK_SIDE, MASK_SIDE)) > 0
         return Memory(inside, np.bincount(features.fine[inside], minlength=1).argmax())
 

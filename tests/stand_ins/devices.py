@@ -151,3 +151,8 @@ def pretend_arm(load: Callable[[Any], Callable[[Any], Any]]) -> Any:
 def bundle_only(graph: object) -> None:
     """Pretend that the package has no other graph to test."""
     answer("isomer.runtime.ways.list_graphs", [graph])
+
+
+def forget_missing_devices() -> None:
+    """Pretend a new process, which has not yet told of any device that it cannot use."""
+    empty_cache("isomer.runtime.network._note_missing_device")

@@ -1,16 +1,16 @@
 """Networks that are quick, predictable or missing. Python's own calls take a `backend` as an argument instead."""
 
 from collections.abc import Callable
-from pkgutil import resolve_name
 from typing import Any
 
 import cv2
 import numpy as np
 
 from isomer.errors import InputError
-from stand_ins._patches import answer, empty_cache, fail, forbid, record, replace, replace_in_place
+from stand_ins._patches import answer, empty_cache, fail, forbid, record, replace, replace_in_place, wrap
 
 _MAIN_NETWORK = "isomer.runtime.create.create_backend"
+_LOAD_GRAPH = "isomer.runtime.network.load_network"
 _TRACKER = "isomer.runtime.networks.sam2.load_sam2"
 _DETECTOR = "isomer.runtime.networks.detector.Detector"
 _DETECTOR_CACHE = "isomer.runtime.networks.detector.load_detector"
@@ -63,17 +63,28 @@ def forbid_detector() -> None:
 
 def use_graph(name: str, run: Callable[[dict[str, np.ndarray]], list[np.ndarray]]) -> list[Any]:
     """Let a function from inputs to outputs be a network of the package; return a list of the requested runtimes."""
-    loader, runtimes = "isomer.runtime.network.load_network", []
-    load = resolve_name(loader)
+    runtimes = []
 
-    def load_stand_in(requested_name: str, runtime: object, *arguments: object, **options: object) -> object:
-        if requested_name != name:
-            return load(requested_name, runtime, *arguments, **options)
+    def load_stand_in(load: Callable[..., Any], requested: str, runtime: Any, *arguments: Any, **options: Any) -> Any:
+        if requested != name:
+            return load(requested, runtime, *arguments, **options)
         runtimes.append(runtime)
         return run
 
-    replace(loader, load_stand_in)
+    wrap(_LOAD_GRAPH, load_stand_in)
     return runtimes
+
+
+def record_graph_inputs(name: str) -> list[dict[str, np.ndarray]]:
+    """Return a list that gets the inputs of each run of a network of the package that is loaded from now on."""
+    calls = []
+
+    def load_watched(load: Callable[..., Any], requested: str, *arguments: Any, **options: Any) -> Any:
+        run = load(requested, *arguments, **options)
+        return run if requested != name else lambda inputs: calls.append(inputs) or run(inputs)
+
+    wrap(_LOAD_GRAPH, load_watched)
+    return calls
 
 
 def use_idle_detail_network() -> list[None]:
@@ -125,3 +136,8 @@ def let_search_choose(choose: Callable[[], list[Any]]) -> None:
     """Let a function return the choices of each search by names, which then needs no detector."""
     use_detector(lambda image: [])
     replace("isomer.pipeline.choosing.choose_objects", lambda *_: choose())
+
+
+def unload_networks_of_server() -> None:
+    """Pretend a new worker of the server, which has loaded nothing yet."""
+    empty_cache("isomer.serve.workers.tasks._load_stream")

@@ -13,6 +13,7 @@ import cv2
 import numpy as np
 import pytest
 from encoded_videos import encode, moving_images
+from stand_ins.limits import set_limits
 
 from isomer.cli.main import main
 from isomer.errors import ArgumentWarning, InputError
@@ -202,8 +203,8 @@ def test_a_lost_projection_is_named_in_a_warning(tmp_path: Path, projection: str
     convert_masks(masks, tmp_path / "out", formats=["cutouts"], video=video)  # nobody expects it of images
 
 
-def test_the_documents_of_a_zip_are_limited_together(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("isomer.media.annotations.archive._MAX_BYTES", 2**20)
+def test_the_documents_of_a_zip_are_limited_together(tmp_path: Path) -> None:
+    set_limits(zip_document_bytes=2**20)
     masks = write_masks(tmp_path / "masks", range(2))
 
     def write(*sizes: int) -> Path:

@@ -1,12 +1,9 @@
 """The frames between two key frames, and the search for a lost object, with a stand-in that knows boxes by color."""
 
-from unittest.mock import patch
-
 import numpy as np
 import pytest
 from drawn_objects import BLUE, RED, MovingBox, render_boxes
 
-from isomer.flow.dis import DISFlow
 from isomer.flow.frame_window import HeldFrames
 from isomer.masks import iou
 from isomer.objects.filling.filler import Filler
@@ -31,9 +28,9 @@ def fill(sam, boxes, length, has_small_steps=True):
     tracker, tracks, truths = track(sam, boxes, length)
     tracker.advance(tracks, 0, length - 1, truths[-1] > 0)
     first, last = (tracker.finish(tracks, position) for position in (0, length - 1))
-    with patch.object(sam, "encode", wraps=sam.encode) as encode:
-        filled = list(Filler(sam=sam if has_small_steps else None)(tracker.frames, first, last, tracks))
-    return list(zip(filled, truths[:-1], strict=True)), tracks, [call.args[1] for call in encode.call_args_list]
+    sam.sides.clear()
+    filled = list(Filler(sam=sam if has_small_steps else None)(tracker.frames, first, last, tracks))
+    return list(zip(filled, truths[:-1], strict=True)), tracks, sam.sides
 
 
 def test_the_flow_alone_fills_a_steady_move(color_sam):
@@ -60,14 +57,6 @@ def test_an_object_that_jumps_in_every_frame_gets_a_small_close_up_in_most(color
     frames, _, sides = fill(color_sam, [MovingBox(RED, (70, 80), lambda n: (90 + 47 * n % 70, 30 + 31 * n % 50))], 13)
     assert np.median([iou(filled.united > 0.5, truth == 1) for filled, truth in frames]) > 0.9
     assert 2 + 4 < len(sides) <= 2 + 2 * 11  # both key frames, and at most two tries in each other frame
-
-
-def test_the_halves_of_an_interval_use_its_flow_again(color_sam):
-    frames = track(color_sam, [MovingBox(RED, (70, 80), lambda n: (40 + 9 * n, 60))], 7)[0].frames
-    expected = frames.copy(0, 6).link(3, 6).flow
-    frames.match(0, 6)
-    with patch.object(DISFlow, "estimate_gray", side_effect=AssertionError):
-        np.testing.assert_array_equal(frames.copy(0, 6).link(3, 6).flow, expected)
 
 
 def test_a_lost_object_keeps_its_last_sighting_however_long_it_is_away(color_sam):

@@ -10,6 +10,7 @@ import cv2
 import numpy as np
 import pytest
 from numpy.typing import NDArray
+from stand_ins.networks import keep_every_region
 
 from isomer.errors import InputError
 from isomer.flow.backward import add_backward_flow
@@ -289,11 +290,9 @@ def test_segmenter_refuses_an_object_threshold_outside_0_to_1(network: Isomer, o
 
 @pytest.mark.heavy
 @pytest.mark.parametrize("options", [{"key_interval": 1, "smoothing": 0}, {"key_interval": 1}, {"key_interval": 6}])
-def test_segmenter_gives_the_same_ids_as_tracking_its_stored_results(
-    options: dict[str, Any], monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_segmenter_gives_the_same_ids_as_tracking_its_stored_results(options: dict[str, Any]) -> None:
     """Object IDs must not depend on the key frames, or on whether flow and cuts are computed again."""
-    monkeypatch.setattr("isomer.pipeline.maps.interpolated_frames.keep_main_object", np.copy)  # only without objects
+    keep_every_region()
     frames = []
     for result in two_shots(24):
         result.image[..., 0] = np.where(result.mask(), 255, 0)

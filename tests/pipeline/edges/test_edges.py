@@ -9,6 +9,7 @@ import torch
 from edge_scene import KINDS, draw_edge_scene
 from edges import score
 from stand_ins.limits import set_limits
+from stand_ins.networks import record_graph_inputs, use_graph
 
 from isomer.flow import ANCHOR_INTERVAL
 from isomer.masks import probability_to_uint8
@@ -180,9 +181,7 @@ def test_frames_of_any_size_get_alpha_of_their_size(size: tuple[int, int], edges
 @pytest.mark.parametrize(("speed", "max_runs"), [(0.05, 0.35), (3, 1.2)])
 def test_tiles_at_rest_are_remembered_and_follow_the_outline(speed: float, max_runs: float) -> None:
     image, disc = draw_disc(200, 320)
-    refiner, calls = EdgeRefiner("refined"), []
-    network = refiner._network
-    refiner._network = lambda inputs: calls.append(len(inputs["tiles"])) or network(inputs)
+    refiner, calls = EdgeRefiner("refined"), record_graph_inputs("edges")
     errors, runs = [], []
     for refine_frame in refiner, refiner.start_video():
         calls.clear()
@@ -193,8 +192,8 @@ def test_tiles_at_rest_are_remembered_and_follow_the_outline(speed: float, max_r
             errors[-1] += np.abs(
                 refine_frame(Frame(index, moved, 0, ""), coarsen(truth)).alpha_values() - 255 * truth
             ).sum()
-        runs.append(sum(calls))
-    assert runs[1] <= max_runs * runs[0]
+        runs.append(sum(len(inputs["tiles"]) for inputs in calls))
+    assert 0 < runs[1] <= max_runs * runs[0]
     outline = 12 * 2 * np.pi * (200 // 3)
     assert (errors[1] - errors[0]) / 255 / outline < 0.03  # pixels; an outline that stood still would be off by 0.17
 
@@ -296,7 +295,7 @@ def test_a_thin_part_that_the_tracker_is_sure_of_stays_although_the_picture_does
 def test_alpha_of_a_moving_outline_is_that_of_its_own_frame_and_not_a_moved_one() -> None:
     image, disc = draw_disc(200, 320)
     refiner = EdgeRefiner("refined")
-    refiner._network = lambda inputs: [np.moveaxis(inputs["tiles"][..., 3:] * np.float32([1 / 255, 0]), 3, 1)]
+    use_graph("edges", lambda inputs: [np.moveaxis(inputs["tiles"][..., 3:] * np.float32([1 / 255, 0]), 3, 1)])
     refine_frame = refiner.start_video()
     for n in range(6):  # the map grows by a pixel per frame, which the flow of the picture does not show
         values = cv2.dilate(coarsen(np.roll(disc, 3 * n, 1), 4), np.ones((3, 3), np.uint8), iterations=n)
