@@ -301,3 +301,14 @@ def test_a_box_is_drawn_with_the_keyboard(player: Any) -> None:
     press(player, KEYS.ENTER, KEYS.ENTER, *[KEYS.ARROW_RIGHT] * 5, *[KEYS.ARROW_UP] * 10, KEYS.ENTER)
     until_state(player, "1 correction")
     assert read_job(player)["corrections"][0]["box"] == pytest.approx([0.5, 0.3, 0.1, 0.2], abs=0.005)
+
+
+def test_a_correction_of_this_frame_only_changes_no_other(player: Any) -> None:
+    choose(player, "tool", "remove")
+    press(player, "1")
+    correct(player, "remove", ORANGE)
+    correct(player, "brush", EMPTY, 2)
+    press(player, "1")
+    correct(player, "remove", BLUE, 3)
+    until(player, f"{BARS} === '4-4,4-4,0-9'")
+    assert not errors(player)

@@ -9,8 +9,8 @@ export class Edits {
   /**
    * `objects` is the `ObjectList`; `onState()` is called when there is news.
    *
-   * A click is `{ tool, frame, point, isOnObject }`. Once it is examined, it has the `id` of the object at its point, the
-   * outlines of its `meanings`, and the number of the chosen `meaning`.
+   * A click is `{ tool, frame, range, point, isOnObject }`. Once it is examined, it has the `id` of the object at its point,
+   * the outlines of its `meanings`, and the number of the chosen `meaning`.
    */
   constructor({ job, history, objects, signal, onState }) {
     Object.assign(this, { job, history, objects, signal, onState });
@@ -59,7 +59,7 @@ export class Edits {
   #recall(click) {
     const { aimed } = this;
     const isKnown = isSamePlace(aimed, click) && aimed.isOnObject === click.isOnObject && aimed.revision === this.history.revision;
-    return isKnown ? aimed : click;
+    return isKnown ? Object.assign(aimed, { range: click.range }) : click;
   }
 
   /** If a click repeats one with several meanings, undo that and return it with the next. */
@@ -186,7 +186,7 @@ export function removes({ tool, isOnObject }) {
 }
 
 function toCorrection(click) {
-  return { frame: click.frame, [removes(click) ? "remove" : "add"]: [click.point], meaning: click.meaning };
+  return { frame: click.frame, [removes(click) ? "remove" : "add"]: [click.point], meaning: click.meaning, ...click.range };
 }
 
 function isSamePlace(click, other) {

@@ -141,6 +141,7 @@ export function connectPlayer(description) {
     [null, ["ArrowRight"], () => current.preview.step(1)],
     [null, ["Home"], () => current.preview.seek(0)],
     [null, ["End"], () => current.preview.seek(Infinity)],
+    [null, ["1"], () => $("one-frame-choice").hidden || $("one-frame").click()],
     [null, ["["], () => $("brush-size").stepDown()],
     [null, ["]"], () => $("brush-size").stepUp()],
     ...Object.entries(TOOL_KEYS).map(([tool, key]) => [null, [key], () => chooseTool(tool)]),
@@ -363,6 +364,7 @@ function chooseTool(tool) {
   document.querySelector(`[name=tool][value=${tool}]`).checked = true;
   if (tool !== "move") strip.toggleSheet(false);
   $("brush-size").hidden = tool !== "brush" && tool !== "eraser";
+  $("one-frame-choice").hidden = ["move", "select", "only"].includes(tool);
   draw();
   showMarkers();
 }
@@ -371,12 +373,18 @@ function chooseTool(tool) {
 function correct(change) {
   const { preview, edits } = current;
   preview.seek(preview.index);
-  edits.correct({ frame: preview.index, ...change });
+  edits.correct({ frame: preview.index, ...describeRange(), ...change });
+}
+
+/** Return the limits of a new correction; without any, it lasts as long as the flaw. */
+function describeRange() {
+  const { index } = current.preview;
+  return $("one-frame").checked && !$("one-frame-choice").hidden ? { start: index, end: index } : {};
 }
 
 function describeClick(point) {
   const tool = selected("tool");
-  return { tool, frame: current.preview.index, point, isOnObject: renderer.isObject(...point, tool === "add") };
+  return { tool, frame: current.preview.index, range: describeRange(), point, isOnObject: renderer.isObject(...point, tool === "add") };
 }
 
 function click(point) {
