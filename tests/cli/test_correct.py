@@ -192,3 +192,18 @@ def test_a_bad_range_or_stroke_in_the_project_file_is_refused_in_a_line(capsys, 
     assert main(["correct", str(PROJECT), "--list"]) == 2
     [line] = capsys.readouterr().err.splitlines()
     assert problem in line
+
+
+def test_a_script_that_is_run_again_changes_nothing(correct):
+    lines, files = [correct(ADD_PAW)[0], correct(REMOVE_SHADOW)[0]], read_files()
+    assert [correct(ADD_PAW)[0], correct(REMOVE_SHADOW)[0]] == lines
+    assert read_files() == files
+    assert correct(f"{ADD_PAW} --end 4")[0] == "correction 1 (add 84,155@3, end 4): frames 1 to 4"
+
+
+def test_a_click_that_a_later_one_has_taken_back_can_be_made_again(correct):
+    correct(REMOVE_SHADOW)
+    correct(REMOVE_SHADOW.replace("remove", "add"))
+    assert 5 in list_frames()[1]
+    assert correct(REMOVE_SHADOW)[0].startswith("correction 3 ")
+    assert 5 not in list_frames()[1]

@@ -87,24 +87,23 @@ def run(arguments: argparse.Namespace) -> int:
         before = _read_or_create(arguments, path, options)
         is_removing = arguments.undo or arguments.delete
         earlier = _list_corrections(path, options) if is_removing else []
-        changed_count = _change(arguments, path, before, options)
+        numbers = _change(arguments, path, before, options)
         listed = _list_corrections(path, options)
-        first_changed = len(listed) - changed_count + 1
         if sheet:
             with open_project(path, options) as opened:
-                first, completed = first_changed if changed_count else 1, opened.project.completed(options)
-                everything = replace(completed, keep=(), drop=())
+                everything = replace(opened.project.completed(options), keep=(), drop=())
+                first = min(numbers, default=1)
                 write_image(sheet, draw_correction_sheet(opened.frames, opened.results, everything, first))
     removed_numbers = {*arguments.delete, *[len(earlier)] * arguments.undo}
     removed = [entry for entry in earlier if entry["number"] in removed_numbers]
-    shown = listed if arguments.list else listed[first_changed - 1 :]
+    shown = [entry for entry in listed if arguments.list or entry["number"] in numbers]
     lines = [f"deleted {_describe(entry)}" for entry in removed] + [_describe(entry) for entry in shown]
     lines.append(f"{path}: {len(listed)} correction{'s' * (len(listed) != 1)}")
     object_ids = {*(obj.id for obj in before.objects), *(correction.object_id for correction in before.corrections)}
     if arguments.object not in {None, *object_ids}:
         lines[-1] += f"; object {arguments.object} is new"
     print_result(arguments, "\n".join(lines), project=path, corrections=len(listed), list=shown, deleted=removed)
-    if changed_count or removed or not listed:
+    if numbers or removed or not listed:
         print_next_step(arguments, "to write the video", "isomer", "segment", path)
     return 0
 
@@ -139,8 +138,8 @@ def _has_marks(arguments: argparse.Namespace) -> bool:
     return any(getattr(arguments, name) for name in _MARKS)
 
 
-def _change(arguments: argparse.Namespace, path: Path, project: Project, options: VideoOptions) -> int:
-    """Change the corrections of a project; return how many at the end of its list are new or have a new range."""
+def _change(arguments: argparse.Namespace, path: Path, project: Project, options: VideoOptions) -> set[int]:
+    """Change the corrections of a project; return the numbers of those that the arguments give or limit."""
     from isomer.media import open_frames
     from isomer.objects.correction_parser import apply_limits, parse_corrections, parse_limits
     from isomer.pipeline import add_corrections
@@ -155,7 +154,7 @@ def _change(arguments: argparse.Namespace, path: Path, project: Project, options
             raise ArgumentError(name, getattr(arguments, name), problem)
         last = apply_limits(project.corrections[-1], limits)
         add_corrections(path, limit={len(project.corrections): (last.start, last.end)}, options=options)
-        return 1
+        return {len(project.corrections)}
     corrections = parse_corrections(
         project.frame_times,
         **{name: getattr(arguments, name) for name in _MARKS},
@@ -166,8 +165,8 @@ def _change(arguments: argparse.Namespace, path: Path, project: Project, options
         source=source,
     )
     if corrections or arguments.undo or arguments.delete:
-        add_corrections(path, corrections, undo=arguments.undo, delete=arguments.delete, options=options)
-    return len(corrections)
+        project = add_corrections(path, corrections, undo=arguments.undo, delete=arguments.delete, options=options)
+    return set(map(project.find_correction, corrections))
 
 
 def _list_corrections(path: Path, options: VideoOptions) -> list[dict[str, Any]]:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from typing import Any, NamedTuple
@@ -78,6 +79,10 @@ class Correction:
         start = None if self.start is None else min(included)
         end = None if self.end is None else max(included)
         return replace(self, frame=indices[self.frame], start=start, end=end)
+
+    def format_marks(self) -> str:
+        """Return a text that is the same for corrections which differ only in their range."""
+        return json.dumps(replace(self, start=None, end=None).to_dict())
 
     def to_dict(self) -> dict[str, Any]:
         """Return the correction as in project files; the keys never change."""

@@ -24,6 +24,7 @@ from isomer.media.reading.folder import list_frame_files
 from isomer.media.reading.sampling import SampledFrames, select_frames
 from isomer.media.writing.frames import FrameCount
 from isomer.objects.corrections import Correction
+from isomer.objects.geometry import cell_at
 from isomer.objects.tracked_object import FrameTime, TrackedObject, objects_in
 from isomer.objects.video_objects import VideoObjects, label_shape
 from isomer.options import VideoOptions
@@ -166,7 +167,8 @@ def add_corrections(
 
     Args:
         path: Path of the project file.
-        corrections: Corrections to add.
+        corrections: Corrections to add. One that the project has already, as when a script is run again, stays in its
+            place and only takes a new `start` and `end`, if it has any.
         undo: Whether to remove the last correction first.
         delete: Numbers of corrections to remove first; they count from 1.
         limit: New `Correction.start` and `end` of some corrections, by their numbers.
@@ -187,9 +189,16 @@ def add_corrections(
         _check_weights(options, before)
         if undo and not before.corrections:
             raise InputError(f"{path}: has no correction to undo")
-        kept = _revise(before.corrections, {*delete, len(before.corrections)} if undo else delete, limit or {})
+        deleted, limits, new = {*delete, *[len(before.corrections)] * undo}, dict(limit or {}), []
+        for correction in corrections:
+            number = _find_repeated(path, before, correction, options)
+            if number is None or number in deleted:
+                new.append(correction)
+            elif (correction.start, correction.end) != (None, None):
+                limits[number] = correction.start, correction.end
+        kept = _revise(before.corrections, deleted, limits)
         try:
-            project = before.with_corrections((*kept, *corrections))
+            project = before.with_corrections((*kept, *new))
         except ValueError as error:
             raise InputError(f"{path}: {error}") from None
         frames = _open_video(_locate_video(path, project), project, options)
@@ -210,6 +219,18 @@ def add_corrections(
             f"{path}: now has format {PROJECT.number}; with an earlier Isomer, use {backup.name}", stacklevel=2
         )
     return project
+
+
+def _find_repeated(path: Path, project: Project, correction: Correction, options: VideoOptions) -> int | None:
+    """Return the number of a correction with the same marks, unless a later one has taken back one of its points."""
+    if not (number := project.find_correction(correction)):
+        return None
+    with open_project(path, options) as opened:
+        results, position = opened.results, opened.results.position_of(correction.frame)
+        then, now = (each.maps[position] >= 255 * results.threshold for each in (results.at_step(number), results))
+    points = [*correction.add, *correction.remove, *(correction.brush.points if correction.brush else ())]
+    holds = all(then[cell_at(point, then.shape)] == now[cell_at(point, now.shape)] for point in points)
+    return number if holds else None
 
 
 def _revise(

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-import json
+import warnings
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
@@ -98,6 +98,9 @@ def limit_step(results: Results, number: int, start: int | None, end: int | None
     changed = [indices[position] for position in results.changed_positions(number)] or [old.frame]
     reaches_earlier = start != old.start and (start is None or start < changed[0])
     reaches_later = end != old.end and (end is None or end > changed[-1])
+    if (reaches_earlier or reaches_later) and not step.targets:
+        problem = "has nothing to follow into further frames; make it again in a frame that has the flaw"
+        warnings.warn(f"correction {number}: {problem}", stacklevel=3)
     # Without a limit, following may end sooner than it did. So that side is cleared, and followed again.
     first = old.frame if reaches_earlier else start
     last = old.frame if reaches_later else end
@@ -155,10 +158,9 @@ def list_changed_frames(results: Results, number: int) -> list[tuple[int, int]]:
 def _has_marks(step: Step, correction: Correction) -> bool:
     """Return whether a step is that of a correction, whatever its range."""
     assert step.correction
-    compared = replace(correction, start=step.correction.start, end=step.correction.end)
     if not step.targets and not step.correction.select:  # steps of format 2 did not store it
-        compared = replace(compared, select=False)
-    return json.dumps(compared.to_dict()) == json.dumps(step.correction.to_dict())
+        correction = replace(correction, select=False)
+    return correction.format_marks() == step.correction.format_marks()
 
 
 def _undo_until(results: Results, count: int) -> None:

@@ -83,6 +83,11 @@ class Project:
         """Return the options with the project's quality."""
         return replace(options, quality=self.options.quality)
 
+    def find_correction(self, correction: Correction) -> int:
+        """Return the number of the last correction with the same marks, whatever its range; 0 if there is none."""
+        numbers = {each.format_marks(): number for number, each in enumerate(self.corrections, start=1)}
+        return numbers.get(correction.format_marks(), 0)
+
     def with_corrections(self, corrections: Sequence[Correction]) -> Project:
         """Return the project in the present format with other corrections; ValueError if one is impossible."""
         if len(corrections) > _MAX_CORRECTIONS:
