@@ -12,14 +12,14 @@ from isomer.masks import Mask
 from isomer.media import Frame, SegmentedFrame
 from isomer.objects.contact_sheet import draw_text_row, write_text
 from isomer.options import VideoOptions
-from isomer.pipeline.editing.parts import place_square
+from isomer.pipeline.editing.parts import surround
 from isomer.pipeline.outputs import refine_results
 from isomer.pipeline.results import Results
 
 _MAX_FRAMES = 120  # on a sheet; of more, it has evenly spaced ones
 _COLUMNS = 4  # pairs of pictures side by side
 _SIDE, _CAPTION, _GAP = 224, 24, 8  # pixels
-_MIN_VIEW = 0.2  # side of a picture, as a fraction of the frame's diagonal
+_MARGIN = 0.1  # around a change in its picture, as a fraction of the frame's longer side
 _BACKGROUND = 255, 0, 255  # few things have this color
 
 
@@ -45,7 +45,8 @@ def draw_correction_sheet(
 def _draw_pair(before: SegmentedFrame, after: SegmentedFrame) -> NDArray[np.uint8]:
     """Return one frame before and after, under a caption."""
     differs: Mask = cv2.absdiff(before.alpha_values(), after.alpha_values()) > 64
-    x, y, width, height = place_square(differs if differs.any() else ~differs, _MIN_VIEW) * np.tile(after.size, 2)
+    box = surround(differs if differs.any() else ~differs, _MARGIN * max(after.size))
+    x, y, width, height = box * np.tile(after.size, 2)
     window = np.s_[int(y) : int(y + height) + 1, int(x) : int(x + width) + 1]
     pair = np.full((_CAPTION + _SIDE + _GAP, 2 * _SIDE + 3 * _GAP, 3), 255, np.uint8)
     for left, frame, caption in (_GAP, before, f"frame {after.index}, before"), (_GAP + _SIDE + 2, after, "after"):

@@ -31,6 +31,7 @@ from isomer.pipeline.results.patch import Patch
 _NEAR, _FAR = 6, 12  # distances from a patch, in pixels of the map, between which its edges fade into the earlier ones
 _THIN = 2  # pixels of the map from an outline, beyond which the edge network has no say in a patch
 _MIN_PEAK = 64  # alpha times 255 that a thin thing needs somewhere across it to be made opaque
+_RIM_VALUE = np.float32(100)  # of a patch, below which its edges fade
 _INVISIBLE = 12  # alpha times 255 up to which a removed point is gone
 
 
@@ -88,19 +89,24 @@ class PatchedEdges:
         assert patch
         size, threshold = after.shape[::-1], 255 * self._results.threshold
         old, added, removed = (cv2.resize(plane, size) for plane in (before, patch.added, patch.removed))
-        has_crossed = (old >= threshold) != (after >= threshold)  # a new ID can do that too
-        raised = (after > old) & (has_crossed | (added > 0))
-        lowered = (after < old) & (has_crossed | (removed > 0))
+        shown, was_shown = after >= threshold, old >= threshold
+        # The map may have been right where the edges were wrong. A new ID changes what is shown without any values.
+        raised, lowered = shown & ((added > 127) | ~was_shown), ~shown & ((removed > 127) | was_shown)
         if not (raised.any() or lowered.any()):
             return alpha
+        if self._results.corrections[number - 1].brush and added.max() == 255:  # see `draw_shape`
+            return np.maximum(alpha, _enlarge(np.minimum(added, after), alpha.shape))
         refine = self._refiners.pop((number, position), None)
         if refine is None or position % ANCHOR_INTERVAL == 0:
             refine = self._refiner.start_video(self._results.is_tracked)
         self._refiners[number, position + 1] = refine
         refined = refine(frame, after, self._results.read_hair(position)).alpha_values()
         is_whole = any(target["is_whole"] for target in self._results.steps[number].targets or ())
-        change = _obey(refined, after >= threshold, (added > 127) & (not is_whole), removed > 127) - alpha
-        may_rise, may_fall = (resize_map(_fall_off(each, _NEAR, _FAR), *alpha.shape) for each in (raised, lowered))
+        change = _obey(refined, shown, (added > 127) & (not is_whole), removed > 127) - alpha
+        may_rise, may_fall = (_fall_off(each, _NEAR, _FAR) for each in (raised, lowered))
+        if not is_whole:  # beside a thin thing, the network takes bits of the background for hair
+            may_rise *= np.minimum(added / _RIM_VALUE, 1)
+        may_rise, may_fall = resize_map(may_rise, *alpha.shape), resize_map(may_fall, *alpha.shape)
         return np.asarray(np.rint(alpha + np.where(change > 0, may_rise, may_fall) * change), np.uint8)
 
 
@@ -127,9 +133,13 @@ def _keep_points(alpha: Image, correction: Correction, patch: Patch | None, show
         values = (alpha[cell_at(point, alpha.shape)] for point in points)
         is_in_alpha = [value > 127 if adds else value <= _INVISIBLE for value in values]
         if np.greater(is_in_map, is_in_alpha).any():
-            drawn = to_alpha(resize_map(probability_from_uint8(plane), *alpha.shape), 0.5)
+            drawn = _enlarge(plane, alpha.shape)
             alpha = np.maximum(alpha, drawn) if adds else np.minimum(alpha, 255 - drawn)
     return alpha
+
+
+def _enlarge(values: Image, shape: tuple[int, ...]) -> Image:
+    return to_alpha(resize_map(probability_from_uint8(values), *shape), 0.5)
 
 
 def _fall_off(pixels: Mask, near: float, far: float) -> NDArray[np.float32]:

@@ -16,7 +16,7 @@ from isomer.objects.rules import RULES
 from isomer.objects.tracking.outline import outline_box
 from isomer.pipeline.editing.drawing import create_patch, draw_flaw, draw_object, give_id, soften
 from isomer.pipeline.editing.layers import SAME_OBJECT, Layers
-from isomer.pipeline.editing.marks import find_marked_points, spare_marks
+from isomer.pipeline.editing.marks import spare_marks
 from isomer.pipeline.editing.painting import is_painted, read_painted
 from isomer.pipeline.editing.parts import RIM, grow, split_flaws
 from isomer.pipeline.editing.target import Change, Target
@@ -27,6 +27,8 @@ from isomer.pipeline.results.patch import Patch
 _MIN_REDRAWN = 0.1  # size of an object that is redrawn without being named, as a fraction of the largest one's
 _MIN_WHOLE = 0.01  # area of a removed thing that is tracked as a whole object, as a fraction of the frame
 _NEGLIGIBLE = 0.05  # area of the flaws that a mask mends, as a fraction of the objects that it leaves out
+_MIN_FLAW = 0.25  # area of a painted flaw that is followed, as a fraction of the largest one of its mask
+_MAX_FLAWS = 4  # of a mask, that are followed
 _CENSUS = 48  # stored maps of a shot that stand for all, so that a long one takes no longer to judge
 
 
@@ -47,7 +49,8 @@ def apply_correction(workspace: Workspace, correction: Correction) -> int:
         raise
     step.targets = [target.to_dict() for target in targets]
     commit_steps(results)
-    if not (targets or results.changed_positions(len(results.steps) - 1)):
+    position, before = results.position_of(correction.frame), results.at_step(len(results.corrections) - 1)
+    if not targets and np.array_equal(results.maps[position], before.maps[position]):
         warnings.warn(f"frame {correction.frame}: {_explain_nothing(correction)}", CorrectionWarning, stacklevel=3)
     return next((target.object_id for target in targets if target.change is not Change.REMOVE), 0)
 
@@ -104,8 +107,7 @@ class _CorrectionReader:
             patch = draw_object(layers, target, soften(target.mask), layers.mask_of(*layers.list_others(target.mask)))
         else:
             patch = draw_flaw(layers, target, target.mask)
-        marks = find_marked_points(self._workspace.results, self._position, layers.stored_shape)
-        self._store(spare_marks(patch, marks))
+        self._store(spare_marks(patch, self._workspace.results, self._position, is_followed=False))
         return [target]
 
     def _store(self, patch: Patch) -> None:
@@ -126,11 +128,11 @@ class _CorrectionReader:
         cell, meaning = cell_at(point, layers.shape), self._correction.meaning
         if any(target.mask[cell] for target in earlier):  # another point on the same thing
             return None
-        if self._correction.select or (click.is_on_object and not self._correction.object_id):
+        if self._correction.select or (click.selects and not self._correction.object_id):
             whole = click.wholes[meaning % len(click.wholes)]
             is_meant = self._correction.select or meaning or click.is_well_inside(whole)
             return self._select(layers, whole, cell) if is_meant else None
-        if not (chosen := click.choose_meaning(True, meaning)):
+        if not (chosen := click.choose_meaning(meaning)):
             return None
         mask, is_whole = chosen
         if not is_whole:
@@ -167,7 +169,7 @@ class _CorrectionReader:
 
     def _read_removal(self, point: Point) -> Target | None:
         click = self._workspace.read_click(self._position, point, adds=False)
-        if not (chosen := click.choose_meaning(False, self._correction.meaning)):
+        if not (chosen := click.choose_meaning(self._correction.meaning)):
             return None
         mask, is_whole = chosen
         layers, object_id = self._workspace.read_layers(self._position), self._correction.object_id or 0
@@ -196,14 +198,20 @@ class _CorrectionReader:
     def _paint_stroke(self) -> list[Target]:
         correction, layers = self._correction, Layers(self._workspace.results, self._position)
         assert correction.brush
-        painted, nothing = read_painted(correction, layers.shape), np.zeros(layers.shape, bool)
-        if correction.brush.erase:
-            erased = painted & (layers.owners == correction.object_id) if correction.object_id else painted
-            return self._paint(layers, nothing, erased & (layers.probability > 0), correction.object_id or 0)
-        if self._takes:
+        painted, adds = read_painted(correction, layers.shape), not correction.brush.erase
+        if adds and self._takes:
             return self._take_painted(layers, painted)
-        nearest = np.bincount(layers.owners[painted], minlength=1).argmax()
-        return self._paint(layers, painted, nothing, self._choose_id(int(nearest)))
+        object_id = correction.object_id or 0
+        if adds:
+            object_id = self._choose_id(int(np.bincount(layers.owners[painted], minlength=1).argmax()))
+        elif object_id:
+            painted &= layers.owners == object_id
+        seen, stroke = self._workspace.read_seen(self._position, adds), self._to_map(painted)
+        # All of it counts, also where this frame is right: other frames may be wrong there, or this one later.
+        self._store(create_patch(layers, painted & adds, painted & (not adds), object_id))
+        if not (stroke & seen.find_changeable(adds)).any():
+            return []
+        return [Target(self._position, stroke, Change.ADD, object_id) if adds else self._erase(seen, stroke)]
 
     def _paint_mask(self) -> list[Target]:
         """Replace the objects that a mask shows. If it leaves these as they are, or is empty, the others go."""
@@ -213,42 +221,41 @@ class _CorrectionReader:
             return self._take_painted(layers, painted)
         ids = [correction.object_id] if correction.object_id else _list_covered(layers, painted)
         object_id = self._choose_id(ids[0] if ids else 0) if painted.any() else 0
-        added, erased = painted & ~layers.main_mask, layers.mask_of(*ids) & ~painted
-        if painted.any() and not layers.mask_of(*ids).any():
-            self._paint(layers, added, erased, object_id)
-            return [Target(self._position, self._to_map(painted), Change.ADD, object_id, is_whole=True)]
-        others = layers.main_mask & ~layers.mask_of(*ids) & ~painted
-        if others.any() and not correction.object_id:
-            mended = sum(target.mask.mean() for target in self._list_flaws(added, erased, object_id))
-            erased = erased | (others & (mended < _NEGLIGIBLE * others.mean()))
-        targets = self._paint(layers, added, erased, object_id)
+        own, before = layers.mask_of(*ids), self._workspace.read_layers(self._position)
+        # What merely repeats the outline of an output is no flaw, although the map has another.
+        is_shown = self._workspace.read_alpha(self._position) > 0.5
+        added, erased = painted & ~layers.main_mask, own & ~painted
+        missing, visible = self._to_map(added) & ~is_shown, is_shown | ~before.main_mask
+        targets = self._list_flaws(before, missing, self._to_map(erased) & visible, object_id)
+        others = layers.main_mask & ~own & ~painted
+        if painted.any() and not own.any():
+            targets = [Target(self._position, self._to_map(painted), Change.ADD, object_id, is_whole=True)]
+        elif not correction.object_id and sum(flaw.mask.mean() for flaw in targets) < _NEGLIGIBLE * others.mean():
+            erased |= others
+            targets = self._list_flaws(before, missing, self._to_map(erased) & visible, object_id)
+        self._store(create_patch(layers, added, erased, object_id))
         return targets if painted.any() else []  # an empty mask hides the objects in this frame only
 
     def _take_painted(self, layers: Layers, painted: Mask) -> list[Target]:
         object_id = self._choose_id(0)
-        self._store(give_id(create_patch(layers, added=painted.astype(np.float32)), painted, object_id))
+        self._store(give_id(create_patch(layers, added=painted), painted, object_id))
         return [Target(self._position, self._to_map(painted), Change.TAKE, object_id, is_whole=True)]
 
-    def _paint(self, layers: Layers, added: Mask, erased: Mask, object_id: int) -> list[Target]:
-        """Store painted pixels as they are, and return the targets of those that mend a flaw."""
-        targets = self._list_flaws(added, erased, object_id)
-        self._store(create_patch(layers, added.astype(np.float32), erased.astype(np.float32), object_id))
-        return targets
+    def _list_flaws(self, layers: Layers, missing: Mask, excess: Mask, object_id: int) -> list[Target]:
+        """Return the largest flaws that a mask mends in a frame."""
+        common = layers.mask & ~excess
+        targets = [Target(self._position, flaw, Change.ADD, object_id) for flaw in split_flaws(missing, common)]
+        targets += [self._erase(layers, flaw) for flaw in split_flaws(excess, common)]
+        largest = sorted(targets, key=lambda target: -target.mask.sum())[:_MAX_FLAWS]
+        return [target for target in largest if target.mask.sum() >= _MIN_FLAW * largest[0].mask.sum()]
 
-    def _list_flaws(self, added: Mask, erased: Mask, object_id: int) -> list[Target]:
-        # What merely repeats the outline of an output is no flaw, although the map has another.
-        is_shown, before = self._workspace.read_alpha(self._position) > 0.5, self._workspace.read_layers(self._position)
-        missing = self._to_map(added) & ~before.main_mask & ~is_shown
-        excess = self._to_map(erased) & before.mask & (is_shown | ~before.main_mask)
-        if self._correction.brush:
-            excess |= self._to_map(erased) & before.leftovers
-        common = before.mask & ~self._to_map(erased)
-        additions, removals = split_flaws([missing, excess], common, rim=RIM if self._correction.mask else 0)
-        targets = [Target(self._position, flaw, Change.ADD, object_id) for flaw in additions]
-        for flaw in removals:
-            is_whole = iou(flaw, before.mask_of(before.find_owner(flaw))) > SAME_OBJECT and _is_large(flaw, before)
-            targets.append(Target(self._position, flaw, Change.REMOVE, self._correction.object_id or 0, is_whole))
-        return targets
+    def _erase(self, layers: Layers, erased: Mask) -> Target:
+        """Return the target of pixels that are painted away."""
+        lost = erased & layers.mask
+        is_whole = iou(lost, layers.mask_of(layers.find_owner(lost))) > SAME_OBJECT and _is_large(lost, layers)
+        return Target(
+            self._position, lost if is_whole else erased, Change.REMOVE, self._correction.object_id or 0, is_whole
+        )
 
     def _to_map(self, mask: Mask) -> Mask:
         shape = self._workspace.open_tracker(self._position).shot.map_shape(self._position)

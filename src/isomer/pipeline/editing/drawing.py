@@ -6,7 +6,7 @@ import cv2
 import numpy as np
 
 from isomer.flow.warp import resize_map
-from isomer.masks import Mask, Probability, probability_to_uint8
+from isomer.masks import Mask, Probability, probability_to_uint8, touched_regions
 from isomer.media.labels import LabelMap, resize_labels
 from isomer.objects.geometry import distance_to, subtract
 from isomer.pipeline.editing.layers import Layers
@@ -22,6 +22,8 @@ _MAX_VALUE = 254  # where a map goes from 0 to 255 at once, the edges keep its s
 _SURE = np.float32(0.9)  # lowest probability in an added flaw
 _SCRAP = 0.1  # area below which what is left beside a thing belongs to it, as a fraction of the thing's
 
+_Pixels = Probability | Mask | None
+
 
 def draw_flaw(layers: Layers, target: Target, flaw: Mask) -> Patch:
     """Return the patch that adds or removes the pixels of a flaw in a frame."""
@@ -31,6 +33,14 @@ def draw_flaw(layers: Layers, target: Target, flaw: Mask) -> Patch:
         return create_patch(layers, added=added, object_id=target.object_id)
     scraps = find_scraps(layers.mask_of(layers.find_owner(flaw)) & ~flaw, flaw, _SCRAP * np.count_nonzero(flaw))
     return create_patch(layers, removed=_cover_removed(layers, flaw | scraps))
+
+
+def draw_shape(layers: Layers, target: Target, shape: Mask) -> Patch:
+    """Return the patch of a moved stroke. It alone reaches 255, which keeps the edge network from its outline."""
+    added = _blur(shape)
+    patch = create_patch(layers, added=added / added.max(), object_id=target.object_id)
+    patch.added[patch.added == patch.added.max()] = 255
+    return patch
 
 
 def draw_object(layers: Layers, target: Target, probability: Probability, spared: Mask) -> Patch:
@@ -71,9 +81,7 @@ def soften(mask: Mask) -> Probability:
     return widen_map(_blur(mask), None)
 
 
-def create_patch(
-    layers: Layers, added: Probability | None = None, removed: Probability | None = None, object_id: int = 0
-) -> Patch:
+def create_patch(layers: Layers, added: _Pixels = None, removed: _Pixels = None, object_id: int = 0) -> Patch:
     """Return a patch of the size of the stored map. Added pixels get an ID, but no object loses any of its own."""
     planes = [_to_plane(change, layers.stored_shape) for change in (added, removed)]
     ids: LabelMap = np.zeros(layers.shape, np.uint8)
@@ -87,20 +95,21 @@ def create_patch(
 
 
 def _cover_removed(layers: Layers, removed: Mask, staying: Mask | None = None) -> Probability:
-    """Return 1 on removed pixels and on their faint rim, which ends where that of the rest is nearer."""
+    """Return 1 on removed pixels and on what is faint around them, up to where the rest is nearer."""
     rest = layers.mask & ~removed if staying is None else (layers.mask & ~removed) | staying
     if not removed.any():
         return np.zeros(layers.shape, np.float32)
     distance = distance_to(removed)
-    return _blur((distance <= _HALO) & (distance < distance_to(rest)))
+    halo, is_nearer = distance <= _HALO, distance < distance_to(rest)
+    return _blur(is_nearer & (halo | grow(touched_regions(layers.leftovers & is_nearer, halo), 2 * RIM)))
 
 
 def _blur(mask: Mask) -> Probability:
     return np.asarray(cv2.GaussianBlur(mask.astype(np.float32), (0, 0), _SOFTNESS).clip(0, 1), np.float32)
 
 
-def _to_plane(change: Probability | None, shape: tuple[int, ...]) -> Values:
+def _to_plane(change: _Pixels, shape: tuple[int, ...]) -> Values:
     if change is None:
         return np.zeros(shape, np.uint8)
-    values = probability_to_uint8(resize_map(change, *shape))
+    values = probability_to_uint8(resize_map(change.astype(np.float32), *shape))
     return np.asarray(np.minimum(values, _MAX_VALUE) * (values >= _MIN_VALUE), np.uint8)

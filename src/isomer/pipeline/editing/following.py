@@ -3,26 +3,25 @@
 from __future__ import annotations
 
 import math
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from typing import NamedTuple
 
 import numpy as np
 
-from isomer.flow import DISFlow
+from isomer.flow import DISFlow, Flow
 from isomer.flow.cuts import is_repeated
 from isomer.flow.shot import Shot
 from isomer.flow.warp import carry_map
-from isomer.masks import Logits, Mask
+from isomer.masks import Logits, Mask, iou
 from isomer.objects.geometry import coverage, depth_in, draw_box
 from isomer.objects.tracking.close_up import CERTAIN, CloseUp, Sought
 from isomer.pipeline.editing.color_evidence import ColorModel
-from isomer.pipeline.editing.object_tracker import ReadMask
-from isomer.pipeline.editing.parts import RIM, grow, place_square, select_touching
-from isomer.runtime.networks.sam2 import SIDE, SMALL_SIDE, Memory, Sam2
+from isomer.pipeline.editing.parts import RIM, grow, select_touching, surround
+from isomer.pipeline.editing.rigid_shape import RigidShape
+from isomer.runtime.networks.sam2 import SMALL_SIDE, Memory, Sam2
 
-_MIN_VIEW = 0.22  # side of the smallest close-up, as a fraction of the frame's diagonal
-_LARGE_VIEW = 0.5  # the same, from which on SAM 2 gets more pixels
-_MIN_DEPTH = 0.025  # half the thickness of a flaw, as a fraction of its close-up, below which it gets them too
+_MARGIN = 10  # around a flaw in its close-up, as a multiple of half its thickness; so a thin one gets more pixels
+_MARGINS = 0.05, 0.1  # its limits, as fractions of the frame's diagonal
 _REACH = 0.02  # how far a flaw may spread from one frame to the next, as a fraction of the frame's diagonal
 _THING_WEIGHT = 0.3  # of the logits of the flaw as a thing, beside those of the corrected object
 _SURE = 1.0  # evidence in the core of a flaw, as a logit
@@ -30,7 +29,16 @@ _RECOGNIZED = 2.5  # mean logit of the thing from which on a flaw is the one tha
 _MIN_SHARE = 0.3  # of a flaw that has to be its core, and that has to lie where it was expected
 _MIN_GROWTH, _MAX_GROWTH = 0.1, 4.0  # area of a flaw, as a multiple of that in the corrected frame or the last
 _MIN_AREA = 40  # pixels from which on a flaw counts, however large it was there
+_SAME_SHAPE = 0.5  # IoU with the thing from which on a stroke keeps its shape
 _PATIENCE = 3  # frames in a row without the flaw, or without recognizing it, at which it has ended
+
+
+class StoredFrame(NamedTuple):
+    """A frame before a correction."""
+
+    mask: Mask
+    changeable: Mask  # pixels that can be part of the flaw
+    corrected: Mask  # pixels that earlier corrections have changed
 
 
 class _Memories(NamedTuple):
@@ -53,56 +61,69 @@ class FlawFollower:
         flaw: Its changed pixels, of the shot's `map_shape`.
         corrected: Its mask after the correction.
         adds: Whether these pixels were added, and not removed.
+        is_stroke: Whether the user has painted them. Then they keep their shape, for as long as the thing does.
     """
 
-    def __init__(self, sam: Sam2, shot: Shot, start: int, flaw: Mask, corrected: Mask, adds: bool) -> None:
+    def __init__(
+        self, sam: Sam2, shot: Shot, start: int, flaw: Mask, corrected: Mask, adds: bool, is_stroke: bool
+    ) -> None:
         self._sam, self._shot, self._start, self._flaw, self._adds = sam, shot, start, flaw, adds
+        self._keeps_shape = adds and is_stroke
         self._diagonal, self._area = math.hypot(*flaw.shape), int(np.count_nonzero(flaw))
-        window = place_square(flaw, _MIN_VIEW)
-        view = max(window[2] * flaw.shape[1], window[3] * flaw.shape[0])
-        is_thin = depth_in(flaw).max() < _MIN_DEPTH * view
-        self._side = SIDE if is_thin or view > _LARGE_VIEW * self._diagonal else SMALL_SIDE
-        self._colors = ColorModel(shot.image(start), [flaw], draw_box(window, flaw.shape) & (corrected != adds))
+        self._margin = np.clip(_MARGIN * depth_in(flaw).max(), *np.multiply(_MARGINS, self._diagonal))
+        close_up = self._look(start, flaw)
+        others = draw_box(close_up.window, flaw.shape) & (corrected != adds)
+        self._colors = ColorModel(shot.image(start), [flaw], others)
         # About something apart from it, the object tells nothing.
         is_attached = (corrected & ~flaw & grow(flaw, _REACH * self._diagonal)).any()
-        close_up = self._look(start, flaw)
         self._first = _Memories(_memorize(close_up, flaw), _memorize(close_up, corrected) if is_attached else None)
 
-    def follow(self, positions: range, read_mask: ReadMask, is_patient: bool) -> Iterator[tuple[int, Mask]]:
-        """Yield the position and the flaw of each frame, which may be empty.
+    def follow(
+        self, positions: range, read_stored: Callable[[int], StoredFrame], is_patient: bool
+    ) -> Iterator[tuple[int, Mask, bool]]:
+        """Yield the position of each frame, its flaw, which may be empty, and whether that has the painted shape.
 
         Args:
             positions: The frames in order, from the neighbor of the corrected one outward.
-            read_mask: Returns the stored mask at a position.
+            read_stored: Returns the frame at a position.
             is_patient: Whether to go on to the last position, even if the flaw seems to have ended.
         """
         dis, image = DISFlow("fast", short_side=256), self._shot.image(self._start)
-        place, flaw, recent = self._flaw, self._flaw, _Memories()
-        misses = doubts = 0
+        rigid = RigidShape(image, self._flaw, round(_REACH * self._diagonal)) if self._keeps_shape else None
+        marked = place = flaw = self._flaw
+        recent, misses, doubts, is_painted = _Memories(), 0, 0, self._keeps_shape
         for position in positions:
-            last_image, image, stored = image, self._shot.image(position), read_mask(position)
+            last_image, image, stored = image, self._shot.image(position), read_stored(position)
             if not is_repeated(last_image, image):
-                carried = carry_map(place.astype(np.float32), dis.estimate(image, last_image)) > 0.5
-                place = carried if carried.any() else place
+                flow = dis.estimate(image, last_image)
+                marked, place = _carry(marked, flow), _carry(place, flow)
                 close_up = self._look(position, place)
                 thing, evidence = self._weigh(close_up, place, stored, recent)
-                flaw = self._find(evidence, self._colors.weigh(image, place.shape), place, stored)
-                is_recognized = flaw.any() and thing[flaw].mean() > _RECOGNIZED
+                shape = rigid and rigid.find(image)
+                is_painted = shape is not None and iou(shape, thing > 0) > _SAME_SHAPE
+                if shape is not None and is_painted:
+                    is_missing = select_touching(shape & stored.changeable, shape, stored.mask, rim=1).any()
+                    place, found = shape, shape & is_missing
+                else:
+                    found = self._find(evidence, self._colors.weigh(image, place.shape), place, stored)
+                flaw = found | self._sweep(marked & (evidence > 0), stored)
+                is_recognized = found.any() and (is_painted or thing[found].mean() > _RECOGNIZED)
                 misses = 0 if flaw.any() else misses + 1
-                doubts = 0 if is_recognized else doubts + int(flaw.any())
+                doubts = 0 if is_recognized else doubts + int((found & (stored.mask != self._adds)).any())
                 if max(misses, doubts) >= _PATIENCE and not is_patient:
                     return
-                if flaw.any():
+                if found.any():
                     # The stored mask may have a part of the thing by now, which it may lose again.
-                    place = flaw | ((thing > _RECOGNIZED) & grow(place, RIM))
+                    place = found | ((thing > _RECOGNIZED) & grow(place, RIM))
                     recent = recent._replace(thing=_memorize(close_up, place, self._first.thing))
                 if self._first.corrected:
-                    recent = recent._replace(corrected=_memorize(close_up, stored ^ flaw, self._first.corrected))
-            yield position, flaw & (stored != self._adds)
+                    corrected = stored.mask | found if self._adds else stored.mask & ~found
+                    recent = recent._replace(corrected=_memorize(close_up, corrected, self._first.corrected))
+            yield position, flaw, is_painted
 
-    def _weigh(self, close_up: CloseUp, place: Mask, stored: Mask, recent: _Memories) -> tuple[Logits, Logits]:
+    def _weigh(self, close_up: CloseUp, place: Mask, stored: StoredFrame, recent: _Memories) -> tuple[Logits, Logits]:
         """Return SAM 2's logits of the flaw as a thing, and all its evidence that a pixel is wrong."""
-        expected = place, stored | place if self._adds else stored & ~place
+        expected = place, stored.mask | place if self._adds else stored.mask & ~place
         sought = [
             Sought([first], [last] if last else [], mask)
             for first, last, mask in zip(self._first, recent, expected, strict=True)
@@ -115,13 +136,15 @@ class FlawFollower:
         if found[1] is None:
             return thing, nothing
         wrong = found[1].logits if self._adds else -found[1].logits
-        return thing, np.where(draw_box(close_up.window, place.shape), wrong + _THING_WEIGHT * thing, nothing)
+        evidence = np.where(draw_box(close_up.window, place.shape), wrong + _THING_WEIGHT * thing, nothing)
+        # In the object, SAM 2 overlooks the thin things that users add. Only the marked thing takes a correction back.
+        return thing, np.where(stored.corrected, np.minimum(evidence, thing), evidence)
 
-    def _find(self, logits: Logits, colors: Logits, place: Mask, stored: Mask) -> Mask:
+    def _find(self, logits: Logits, colors: Logits, place: Mask, stored: StoredFrame) -> Mask:
         """Return the flaw of a frame, given the evidence and where it is expected; nothing if that is in doubt."""
         evidence, near = logits + colors, grow(place, RIM)
-        differs = (evidence > 0) & (stored != self._adds)
-        touching = select_touching(differs, near, stored & ~differs, rim=1)
+        differs = (evidence > 0) & stored.changeable
+        touching = select_touching(differs, near, stored.mask & ~differs, rim=1)
         flaw = touching & grow(place, _REACH * self._diagonal)
         area, core = np.count_nonzero(flaw), np.count_nonzero(flaw & (evidence > _SURE))
         is_sure = core >= max(min(_MIN_GROWTH * self._area, _MIN_AREA), _MIN_SHARE * area) and colors[flaw].mean() > 0
@@ -129,8 +152,18 @@ class FlawFollower:
         has_spread = coverage(near, touching) < _MIN_SHARE or area > max_area
         return flaw if is_sure and not has_spread else np.zeros_like(flaw)
 
+    def _sweep(self, background: Mask, stored: StoredFrame) -> Mask:
+        """Return the background of a removal if it has faint specks, which are too small to be found as a flaw."""
+        apart = background & ~grow(stored.mask, 2 * RIM)
+        return apart & (not self._adds and (apart & stored.changeable).any())
+
     def _look(self, position: int, place: Mask) -> CloseUp:
-        return CloseUp(self._sam, self._shot.image(position), place_square(place, _MIN_VIEW), place.shape, self._side)
+        return CloseUp(self._sam, self._shot.image(position), surround(place, self._margin), place.shape, SMALL_SIDE)
+
+
+def _carry(mask: Mask, flow: Flow) -> Mask:
+    carried = carry_map(mask.astype(np.float32), flow) > 0.5
+    return carried if carried.any() else mask
 
 
 def _memorize(close_up: CloseUp, mask: Mask, first: Memory | None = None) -> Memory:

@@ -1,4 +1,4 @@
-"""The objects of one stored frame."""
+"""The objects of one frame, as they are stored and as a user sees them."""
 
 from __future__ import annotations
 
@@ -15,10 +15,11 @@ from isomer.objects.rules import RULES
 from isomer.pipeline.editing.parts import RIM, grow
 from isomer.pipeline.results import Results
 
-FAINT = 0.1
+FAINT = 0.05
 """Probability from which on a leftover can be seen, and so removed."""
 SAME_OBJECT = 0.8
 """IoU with an object from which on some pixels mean all of it."""
+_OPAQUE = 0.8  # alpha below which something is half transparent, and so can be added
 
 
 class Layers:
@@ -57,12 +58,6 @@ class Layers:
         """ID of the nearest object at each pixel, uint8 [h, w]; 0 if the frame has none."""
         return resize_labels(extend_labels(self._results.labels[self._position]), self.shape)
 
-    def show(self, alpha: Probability, threshold: float, cell: tuple[int, int]) -> None:
-        """Add the edges of an output, which a user sees; they replace the mask if they contradict it in a cell."""
-        self.probability, shown = np.maximum(self.probability, alpha), alpha > threshold
-        if shown[cell] != self.main_mask[cell]:
-            self.mask, self.main_mask = shown | (self.mask & ~self.main_mask), shown
-
     def mask_of(self, *ids: int) -> Mask:
         """Return the pixels of some objects; 0 is no ID."""
         is_owned = np.zeros(256, bool)
@@ -79,3 +74,15 @@ class Layers:
         counts = np.bincount(self.owners[self.mask & area], minlength=1)
         counts[0] = 0
         return int(counts.argmax())
+
+    def show(self, alpha: Probability, adds: bool) -> None:
+        """Take in the edges of an output. What either they or the map lack can be added, what either has removed."""
+        if adds:
+            self.main_mask = self.main_mask & (alpha >= _OPAQUE)
+        else:
+            self.probability = np.maximum(self.probability, alpha)
+            self.mask, self.main_mask = self.mask | (alpha > 0.5), self.main_mask | (alpha > 0.5)
+
+    def find_changeable(self, adds: bool) -> Mask:
+        """Return the pixels that can be part of a flaw."""
+        return ~self.main_mask if adds else self.mask | self.leftovers

@@ -32,12 +32,12 @@ from isomer.objects.tracking.wholes import Proposals, select_likely
 from isomer.pipeline.editing.color_evidence import ColorModel, measure_edge
 from isomer.pipeline.editing.layers import FAINT, SAME_OBJECT, Layers
 from isomer.pipeline.editing.object_tracker import WholeObjectTracker
-from isomer.pipeline.editing.parts import RIM, grow, place_square, select_touching
+from isomer.pipeline.editing.parts import RIM, grow, select_touching, surround
 from isomer.runtime.networks.sam2 import SMALL_SIDE, Sam2
 
-_VIEWS = 0.12, 0.25, 0.55  # sides of the close-ups, as fractions of the frame's diagonal
+_VIEWS = 0.06, 0.125, 0.275  # half the sides of the close-ups, as fractions of the frame's diagonal
 _AWAY = 0.035  # distance from the click at which the object is taken to be right, in the same unit
-_SPOT = 4  # radius in pixels of what a click changes if SAM 2 finds nothing there
+_SPOT = 4  # pixels by which a click may miss a flaw, and that it changes if SAM 2 finds nothing there
 # Terms of an answer's plausibility: how central the click is in it, how sure SAM 2 is of its outline, how much of that
 # is an edge of colors, the logarithm of its area, and whether its close-up cuts it off
 _CENTRAL_WEIGHT, _SURE_WEIGHT, _EDGE_WEIGHT, _AREA_WEIGHT, _CUT_WEIGHT = 3.0, 1.5, 6.0, -1.2, -3.0
@@ -70,35 +70,39 @@ class Click:
         position: Position of the frame.
         layers: The frame as the user sees it, of the shot's `map_shape`.
         point: The point.
+        adds: Whether it adds, and not removes.
     """
 
-    def __init__(self, sam: Sam2, tracker: WholeObjectTracker, position: int, layers: Layers, point: Point) -> None:
-        self._sam, self._tracker, self._position, self._layers, self._point = sam, tracker, position, layers, point
+    def __init__(
+        self, sam: Sam2, tracker: WholeObjectTracker, position: int, layers: Layers, point: Point, adds: bool
+    ) -> None:
+        self._sam, self._tracker, self._position = sam, tracker, position
+        self._layers, self._point, self._adds = layers, point, adds
         self._cell, self._spot = cell_at(point, layers.shape), draw_points([point], layers.shape, 1)
-        self._parts: dict[bool, list[Meaning]] = {}  # by whether they are added
+        self._diagonal = math.hypot(*layers.shape)
 
     @property
-    def is_on_object(self) -> bool:
-        """Whether the user sees an object at the point."""
-        return bool(self._layers.main_mask[self._cell])
+    def selects(self) -> bool:
+        """Whether it adds on an object that lacks nothing there, so that it can only mean one of the `wholes`."""
+        return self._adds and bool(self._layers.main_mask[self._cell]) and not self._parts
 
-    def choose_meaning(self, adds: bool, number: int) -> Meaning | None:
+    def choose_meaning(self, number: int) -> Meaning | None:
         """Return one of `list_meanings`, counted round. The first one is often known without the costly wholes."""
-        if number == 0 and not self._may_be_whole(adds):
-            return next(iter(self._list_parts(adds)), None)
-        meanings = self.list_meanings(adds)
+        meanings = self.list_meanings() if number or self._may_be_whole() else self._parts
         return meanings[number % len(meanings)] if meanings else None
 
-    def list_meanings(self, adds: bool) -> list[Meaning]:
+    def list_meanings(self) -> list[Meaning]:
         """Return the meanings, the likeliest first; none if there is nothing to remove at the point."""
-        if adds and not self._layers.main_mask.any():
+        if self.selects or (self._adds and not self._layers.main_mask.any()):
             return [Meaning(mask, True) for mask in self.wholes]
-        if not (parts := self._list_parts(adds)):
+        if not self._parts:
             return []
-        wholes = [Meaning(mask, True) for mask in self.wholes if self._is_object(mask, adds)]
-        if wholes and self._may_be_whole(adds) and self._stands_alone(wholes[0].mask, adds):
-            return _select_different([wholes[0], *parts, *wholes[1:]])
-        return _select_different([*parts, *wholes])
+        # If a whole would not change for the most part, the click is about its flaw.
+        unchanged = self._layers.main_mask if self._adds else ~self._layers.mask
+        wholes = [Meaning(mask, True) for mask in self.wholes if coverage(unchanged, mask) < RULES.min_share]
+        if wholes and self._may_be_whole() and self._stands_alone(wholes[0].mask):
+            return _select_different([wholes[0], *self._parts, *wholes[1:]])
+        return _select_different([*self._parts, *wholes])
 
     @cached_property
     def wholes(self) -> list[Mask]:
@@ -126,10 +130,10 @@ class Click:
         is_near = (shown & grow(self._spot, 0.1 * math.sqrt(np.count_nonzero(shown)))).any()
         return self._tracker.close_up(self._position, shown & is_near)
 
-    def _may_be_whole(self, adds: bool) -> bool:
+    def _may_be_whole(self) -> bool:
         """Whether the point is too far from the outlines for a flaw of theirs to be the only likely meaning."""
         layers = self._layers
-        if adds:
+        if self._adds:
             shown = layers.main_mask
             return not shown.any() or distance_to(shown)[self._cell] >= 2 * _MIN_DEPTH * depth_in(shown).max()
         own = touched_regions(layers.mask & (layers.owners == layers.owners[self._cell]), self._spot)
@@ -139,16 +143,12 @@ class Click:
         depth = depth_in(mask)
         return bool(depth[self._cell] >= _MIN_DEPTH * depth.max())
 
-    def _is_object(self, whole: Mask, adds: bool) -> bool:
-        """Whether adding or removing a whole would change most of it. Otherwise the click is about its flaw."""
-        return coverage(self._layers.main_mask if adds else ~self._layers.mask, whole) < RULES.min_share
-
-    def _stands_alone(self, whole: Mask, adds: bool) -> bool:
+    def _stands_alone(self, whole: Mask) -> bool:
         """Whether a whole is an object beside the others, and the point is clearly on it."""
         layers, area = self._layers, np.count_nonzero(whole)
         others = layers.main_mask & ~grow(whole, 2 * RIM)
         smaller, larger = sorted((area, np.count_nonzero(others)))
-        if smaller < RULES.min_share * (larger if adds else area) or not smaller:
+        if smaller < RULES.min_share * (larger if self._adds else area) or not smaller:
             return False
         is_attached = contact(whole, grow(others, 2 * RIM)) > _MAX_CONTACT
         if iou(whole, layers.mask_of(layers.find_owner(whole))) > SAME_OBJECT:  # the tracker has told it apart
@@ -157,35 +157,33 @@ class Click:
 
     def _joins(self, others: Mask, whole: Mask) -> bool:
         """Whether SAM 2 counts a whole to the object beside it, as it does with the half of a horse behind a post."""
-        beside = touched_regions(others, grow(whole, _AWAY * math.hypot(*whole.shape)))
+        beside = touched_regions(others, grow(whole, _AWAY * self._diagonal))
         answers = self._wide_view.decode(spread_points(beside, 3)) if beside.any() else []
         return any(coverage(answer.mask, whole) > 0.5 for answer in answers)
 
-    def _list_parts(self, adds: bool) -> list[Meaning]:
-        """Return the flaws that the click may mean, the likeliest first."""
-        if adds not in self._parts:
-            self._parts[adds] = [Meaning(mask, False) for mask in self._find_parts(adds)]
-        return self._parts[adds]
-
-    def _find_parts(self, adds: bool) -> list[Mask]:
-        changeable = ~self._layers.main_mask if adds else self._layers.probability >= FAINT
-        if not (spot := grow(self._spot, _SPOT) & changeable).any():
+    @cached_property
+    def _parts(self) -> list[Meaning]:
+        """The flaws that the click may mean, the likeliest first."""
+        layers = self._layers
+        if self._adds:
+            changeable = ~layers.main_mask
+        else:  # a flaw of the solid mask does not spread along the faint rim of the rest
+            changeable = layers.mask if layers.mask[self._cell] else layers.probability >= FAINT
+        if not (near := grow(self._spot, _SPOT) & changeable).any():
             return []
-        if not (answers := [answer for view in _VIEWS for answer in self._ask(view, adds, changeable)]):
-            return [spot]
-        parts = _select_different([Meaning(mask, False) for mask in _rank_by_agreement(answers, self._spot)])[
-            :_MAX_PARTS
-        ]
-        return [part.mask for part in parts]
+        spot = self._spot if changeable[self._cell] else near
+        if not (answers := [answer for view in _VIEWS for answer in self._ask(view, spot, changeable)]):
+            return [Meaning(near, False)] if changeable[self._cell] or not self._adds else []
+        return _select_different([Meaning(mask, False) for mask in _rank_by_agreement(answers, spot)])[:_MAX_PARTS]
 
-    def _ask(self, view: float, adds: bool, changeable: Mask) -> Iterator[_Answer]:
+    def _ask(self, view: float, spot: Mask, changeable: Mask) -> Iterator[_Answer]:
         """Yield SAM 2's answers in one close-up: the thing at the point, and what the object gains or loses by it."""
-        shape, point = self._spot.shape, self._point
-        window = place_square(self._spot, view)
+        shape, point, adds = spot.shape, self._point, self._adds
+        window = surround(self._spot, view * self._diagonal)
         close_up = CloseUp(self._sam, self._tracker.shot.image(self._position), window, shape, SMALL_SIDE)
         inside = draw_box(window, shape)
         shown = self._layers.main_mask if adds else self._layers.mask
-        right = inside & ~grow(self._spot, _AWAY * math.hypot(*shape))
+        right = inside & ~grow(self._spot, _AWAY * self._diagonal)
         on_object = spread_points(shown & right, 3)
         wanted: list[Logits] = [candidate.logits for candidate in close_up.decode([point], on_object)]
         if on_object and adds:
@@ -193,7 +191,7 @@ class Click:
         elif on_object:
             wanted += [-candidate.logits for candidate in close_up.decode(on_object, [point])]
         near = find_window(inside)
-        changeable, spot = changeable[near], self._spot[near]
+        changeable, spot = changeable[near], spot[near]
         row, column = self._cell[0] - near[0].start, self._cell[1] - near[1].start
         border = grow(~inside, RIM + 1)[near]
         # What is missing has the colors of the object, and what is too much those of the background or of the point.
@@ -201,8 +199,7 @@ class Click:
         like, unlike = [(shown == adds)[near], grow(spot, _SPOT) & changeable], (right & (shown != adds))[near]
         colors = _COLOR_WEIGHT * ColorModel(image, like, unlike).weigh(image, spot.shape)
         for logits in (each[near] + colors for each in wanted):
-            # A flaw of the solid mask does not spread along its faint rim.
-            differs = (logits > 0) & changeable & (adds or shown[near] == shown[self._cell])
+            differs = (logits > 0) & changeable
             part = select_touching(differs, spot, shown[near] & ~differs)
             if not part.any():
                 continue

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import math
-from collections.abc import Sequence
 
 import cv2
 import numpy as np
@@ -15,19 +14,16 @@ RIM = 2
 """Width in pixels by which two outlines of the same thing differ. What is thinner than two of these joins nothing."""
 
 _SAME_FLAW = 0.02  # half the distance up to which two regions are one flaw, as a fraction of the frame's diagonal
-_MIN_FLAW = 0.25  # area of a flaw that is followed, as a fraction of the largest one of its mask
-_MAX_FLAWS = 4  # of a mask, that are followed
 
 
-def place_square(region: Mask, min_side: float) -> Box:
-    """Return a square with a region and as much again around it; `min_side` is a fraction of the frame's diagonal."""
-    height, width = region.shape
-    x, y, columns, rows = cv2.boundingRect(region.view(np.uint8))
-    side = max(2 * max(columns, rows), min_side * math.hypot(width, height))
-    size = np.minimum(side, (width, height))
-    corner = np.clip((x + columns / 2, y + rows / 2) - size / 2, 0, (width, height) - size)
-    left, top, window_width, window_height = np.r_[corner / (width, height), size / (width, height)].tolist()
-    return left, top, window_width, window_height
+def surround(region: Mask, margin: float) -> Box:
+    """Return the box around a region with a margin in pixels. At the border of the frame, it moves inward."""
+    frame = np.array(region.shape[::-1])
+    corner, sides = np.reshape(cv2.boundingRect(region.view(np.uint8)), (2, 2))
+    size = np.minimum(sides + 2 * margin, frame)
+    start = np.clip(corner - margin, 0, frame - size)
+    x, y, width, height = np.r_[start / frame, size / frame].tolist()
+    return x, y, width, height
 
 
 def grow(mask: Mask, radius: float) -> Mask:
@@ -50,16 +46,11 @@ def select_touching(difference: Mask, place: Mask, common: Mask, rim: int = RIM)
     return np.asarray(difference & (cv2.dilate(touched_regions(thick, place).view(np.uint8), disc) > 0))
 
 
-def split_flaws(differences: Sequence[Mask], common: Mask, rim: int) -> list[list[Mask]]:
-    """Return the separate flaws in each of some differences of two masks, without mere rims and specks."""
-    flaws = []
-    for number, difference in enumerate(differences):
-        thick = select_touching(difference, difference, common, rim)
-        count, groups = cv2.connectedComponents(grow(thick, _SAME_FLAW * math.hypot(*thick.shape)).view(np.uint8))
-        flaws += [(number, thick & (groups == group)) for group in range(1, count)]
-    largest = sorted(flaws, key=lambda item: -np.count_nonzero(item[1]))[:_MAX_FLAWS]
-    followed = [(number, flaw) for number, flaw in largest if flaw.sum() >= _MIN_FLAW * largest[0][1].sum()]
-    return [[flaw for owner, flaw in followed if owner == number] for number in range(len(differences))]
+def split_flaws(difference: Mask, common: Mask) -> list[Mask]:
+    """Return the separate flaws in the difference of two masks, without mere rims."""
+    thick = select_touching(difference, difference, common)
+    count, groups = cv2.connectedComponents(grow(thick, _SAME_FLAW * math.hypot(*thick.shape)).view(np.uint8))
+    return [thick & (groups == group) for group in range(1, count)]
 
 
 def find_scraps(rest: Mask, beside: Mask, max_area: float) -> Mask:

@@ -18,10 +18,12 @@ from isomer.pipeline.editing.applying import apply_correction
 from isomer.pipeline.editing.layers import Layers
 from isomer.pipeline.editing.painting import paint_alpha
 from isomer.pipeline.editing.shots import store_empty_frames
-from isomer.pipeline.editing.spreading import list_range, spread_correction
+from isomer.pipeline.editing.spreading import list_range, spread_target
+from isomer.pipeline.editing.target import Target
 from isomer.pipeline.editing.workspace import Workspace
 from isomer.pipeline.results import Results
 from isomer.pipeline.results.history import (
+    commit_steps,
     delete_step,
     keep_listed,
     limit_step,
@@ -76,6 +78,7 @@ class Session:
         self._workspace = Workspace(frames, self.results, preset, runtime)
         self._work: Iterator[int] | None = None  # of `track`, which goes on where it was interrupted
         self._done = 0  # frames that this work has yielded
+        self.is_on_last_target = True  # then `track` does not return to a frame that it has yielded
 
     def __enter__(self) -> Session:
         return self
@@ -138,9 +141,7 @@ class Session:
         """
         position = self.results.position_of(frame)
         click = self._workspace.read_click(position, (x, y), adds=not (remove or select))
-        if select or (click.is_on_object and not remove):
-            return click.wholes
-        return [meaning.mask for meaning in click.list_meanings(adds=not remove)]
+        return click.wholes if select else [meaning.mask for meaning in click.list_meanings()]
 
     def track(self) -> Iterator[int]:
         """Carry all new corrections to their other frames, outward; yield the position of each once it is stored.
@@ -235,10 +236,17 @@ class Session:
 
     def _run(self) -> Iterator[int]:
         self._renew_unfinished()
-        for number, step in enumerate(self.results.steps):
-            if step.has_patches and not step.is_complete:
-                yield from spread_correction(self._workspace, number)
-                self._done = 0
+        unfinished = [
+            (n, step) for n, step in enumerate(self.results.steps) if step.has_patches and not step.is_complete
+        ]
+        waiting = sum(len(step.targets or ()) for _, step in unfinished)
+        for number, step in unfinished:
+            for target in map(Target.from_dict, step.targets or ()):
+                waiting -= 1
+                self.is_on_last_target = not waiting
+                yield from spread_target(self._workspace, number, target)
+            step.is_complete, self._done = True, 0
+            commit_steps(self.results)
         self._restart()
 
     def _renew_unfinished(self) -> None:

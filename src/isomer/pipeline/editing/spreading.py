@@ -11,34 +11,28 @@ from itertools import chain, zip_longest
 from isomer.flow.warp import resize_map
 from isomer.masks import Mask
 from isomer.objects.geometry import coverage
-from isomer.pipeline.editing.drawing import draw_flaw, draw_object, soften
-from isomer.pipeline.editing.following import FlawFollower
-from isomer.pipeline.editing.marks import find_corrected_pixels, spare_marks
+from isomer.pipeline.editing.drawing import draw_flaw, draw_object, draw_shape, soften
+from isomer.pipeline.editing.following import FlawFollower, StoredFrame
+from isomer.pipeline.editing.marks import spare_marks
 from isomer.pipeline.editing.target import Change, Target
 from isomer.pipeline.editing.workspace import Workspace
 from isomer.pipeline.results import Results
-from isomer.pipeline.results.history import add_patch, commit_steps
+from isomer.pipeline.results.history import add_patch
 from isomer.pipeline.results.patch import Patch
 
 _Patches = Iterator[tuple[int, Patch]]
 
 
-def spread_correction(workspace: Workspace, number: int) -> Iterator[int]:
-    """Complete the step of a correction; yield the position of each frame once its patch is stored."""
+def spread_target(workspace: Workspace, number: int, target: Target) -> Iterator[int]:
+    """Carry a target of the correction with a number outward; yield the position of each frame once it is stored."""
     results = workspace.results
-    step, before = results.steps[number], results.at_step(number - 1)
-    for target in map(Target.from_dict, step.targets or ()):
-        positions = list_range(results, number)
-        later, earlier = range(target.position, positions.stop), range(target.position, positions.start - 1, -1)
-        spread = _track_object if target.is_whole else _follow_flaw
-        sides = spread(workspace, number, target, later, earlier)
-        for position, patch in filter(None, chain.from_iterable(zip_longest(*sides))):  # outward, in turn
-            if position in positions:
-                marks = find_corrected_pixels(before, position, patch.added.shape)
-                add_patch(results, number, position, spare_marks(patch, marks))
-                yield position
-    step.is_complete = True
-    commit_steps(results)
+    positions, before = list_range(results, number), results.at_step(number - 1)
+    later, earlier = range(target.position, positions.stop), range(target.position, positions.start - 1, -1)
+    sides = (_track_object if target.is_whole else _follow_flaw)(workspace, number, target, later, earlier)
+    for position, patch in filter(None, chain.from_iterable(zip_longest(*sides))):  # in turn
+        if position in positions:
+            add_patch(results, number, position, spare_marks(patch, before, position, is_followed=True))
+            yield position
 
 
 def list_range(results: Results, number: int) -> range:
@@ -53,24 +47,25 @@ def _follow_flaw(workspace: Workspace, number: int, target: Target, later: range
     """Return the patches of a flaw on both sides of its frame."""
     adds, correction = target.change is Change.ADD, workspace.results.corrections[number - 1]
     first = workspace.read_layers(target.position, number - 1)
-    is_faint = not adds and coverage(first.mask, target.mask) < 0.5
-    has_bystanders = not adds and coverage(first.mask & ~first.main_mask, target.mask) > 0.5
+    has_bystanders = not adds and coverage(~first.main_mask, first.mask & target.mask) > 0.5
 
-    def read_mask(position: int, step: int = number - 1) -> Mask:
-        layers = workspace.read_layers(position, step, has_bystanders)
-        return layers.mask | layers.leftovers if is_faint else layers.mask
+    def read_stored(position: int) -> StoredFrame:
+        seen = workspace.read_seen(position, adds, number - 1, has_bystanders)
+        is_corrected = workspace.read_layers(position, 0).mask != workspace.read_layers(position, number - 1).mask
+        return StoredFrame(seen.main_mask if adds else seen.mask, seen.find_changeable(adds), is_corrected)
 
     def follow(positions: range, is_patient: bool) -> _Patches:
-        for position, flaw in follower.follow(positions[1:], read_mask, is_patient):
+        for position, flaw, is_painted in follower.follow(positions[1:], read_stored, is_patient):
             layers = workspace.read_layers(position, number - 1)
             if not adds and target.object_id:
-                flaw = flaw & layers.mask_of(target.object_id)
-            yield position, draw_flaw(layers, target, flaw)
+                flaw = flaw & (layers.owners == target.object_id)
+            yield position, (draw_shape if is_painted and flaw.any() else draw_flaw)(layers, target, flaw)
 
     if len(later) < 2 and len(earlier) < 2:
         return []
-    shot, corrected = workspace.open_tracker(target.position).shot, read_mask(target.position, number)
-    follower = FlawFollower(workspace.sam, shot, target.position, target.mask, corrected, adds)
+    shot = workspace.open_tracker(target.position).shot
+    corrected = workspace.read_layers(target.position, number, has_bystanders).mask
+    follower = FlawFollower(workspace.sam, shot, target.position, target.mask, corrected, adds, bool(correction.brush))
     return [follow(later, correction.end is not None), follow(earlier, correction.start is not None)]
 
 

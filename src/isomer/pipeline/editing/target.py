@@ -49,11 +49,4 @@ class Target:
     @classmethod
     def from_dict(cls, content: dict[str, Any]) -> Target:
         """Create a target from the JSON of `to_dict`."""
-        return cls(
-            position=int(content["position"]),
-            mask=decode_rle(**content["mask"]) > 0,
-            change=Change(content["change"]),
-            object_id=int(content["object_id"]),
-            is_whole=bool(content["is_whole"]),
-            rest_id=int(content["rest_id"]),
-        )
+        return cls(**content | {"mask": decode_rle(**content["mask"]) > 0, "change": Change(content["change"])})

@@ -6,21 +6,17 @@ from functools import cached_property, partial
 
 from isomer.flow.shot import Shot
 from isomer.flow.warp import resize_map
-from isomer.masks import Probability, find_outline, probability_from_uint8
+from isomer.masks import Probability, probability_from_uint8
 from isomer.objects.geometry import Point, cell_at
 from isomer.options import QualityPreset
 from isomer.pipeline.edges.edge_refiner import EdgeRefiner
 from isomer.pipeline.editing.layers import Layers
 from isomer.pipeline.editing.meanings import Click
 from isomer.pipeline.editing.object_tracker import WholeObjectTracker
-from isomer.pipeline.editing.parts import grow
 from isomer.pipeline.editing.shots import AnyFrames, read_images
 from isomer.pipeline.results import Results
 from isomer.runtime import Runtime
 from isomer.runtime.networks.sam2 import Sam2, load_sam2
-
-_OPAQUE = 0.8  # alpha below which a click can add what is half transparent
-_EDGE_REACH = 16  # pixels of a map by which the edges of an output may lie beside its outline
 
 
 class Workspace:
@@ -51,33 +47,30 @@ class Workspace:
 
     def read_layers(self, position: int, step: int | None = None, has_bystanders: bool = True) -> Layers:
         """Return the objects of a frame at the size of the tracker's maps, as they are now or after some step."""
-        results = self.results if step is None else self.results.at_step(step)
-        return Layers(results, position, self.open_tracker(position).shot.map_shape(position), has_bystanders)
+        shape = self.open_tracker(position).shot.map_shape(position)
+        return Layers(self.results.at_step(step), position, shape, has_bystanders)
+
+    def read_seen(self, position: int, adds: bool, step: int | None = None, has_bystanders: bool = True) -> Layers:
+        """Return `read_layers` as a user sees them who adds or removes something."""
+        layers = self.read_layers(position, step, has_bystanders)
+        layers.show(self.read_alpha(position, step), adds)
+        return layers
 
     def read_click(self, position: int, point: Point, adds: bool) -> Click:
-        """Return a click on a frame as the user sees it now. One whose meanings were just shown is not read again."""
-        results = self.results
-        key = position, point, adds, results.main_maps[position].tobytes(), results.labels[position].tobytes()
+        """Return a click on a frame as it is now. One whose meanings were just shown is not read again."""
+        main = self.results.main_maps[position]
+        key = position, point, adds, main.tobytes(), self.results.labels[position].tobytes()
         if self._click is None or self._click[0] != key:
-            self._click = key, self._create_click(position, point, adds)
+            is_on_main = main[cell_at(point, main.shape)] >= 255 * self.results.threshold
+            layers = self.read_seen(position, adds, has_bystanders=not is_on_main)
+            self._click = key, Click(self.sam, self.open_tracker(position), position, layers, point, adds)
         return self._click[1]
 
-    def _create_click(self, position: int, point: Point, adds: bool) -> Click:
-        layers = self.read_layers(position)
-        cell, is_near_outline = cell_at(point, layers.shape), grow(find_outline(layers.main_mask) > 0, _EDGE_REACH)
-        if layers.main_mask[cell]:
-            layers = self.read_layers(position, has_bystanders=False)
-        if is_near_outline[cell]:
-            alpha = self.read_alpha(position)
-            is_half_there = adds and 0.5 < alpha[cell] < _OPAQUE
-            layers.show(alpha, _OPAQUE if is_half_there else 0.5, cell)
-        return Click(self.sam, self.open_tracker(position), position, layers, point)
-
-    def read_alpha(self, position: int) -> Probability:
+    def read_alpha(self, position: int, step: int | None = None) -> Probability:
         """Return the alpha of a frame with the edges of an output, at the size of the tracker's maps."""
-        shot = self.open_tracker(position).shot
+        shot, results = self.open_tracker(position).shot, self.results.at_step(step)
         refiner = EdgeRefiner("refined", self._runtime, keeps_network=True)
-        segmented = refiner(shot.frame(position), self.results.main_maps[position], self.results.read_hair(position))
+        segmented = refiner(shot.frame(position), results.main_maps[position], results.read_hair(position))
         return resize_map(probability_from_uint8(segmented.alpha_values()), *shot.map_shape(position))
 
     def close(self) -> None:

@@ -210,8 +210,10 @@ class Results:
         name = _file_name(0, _HAIR, position)
         return self._decode(name) if name in self._files else None
 
-    def at_step(self, number: int) -> Results:
-        """Return the results after this number of corrections, for reading while these are open."""
+    def at_step(self, number: int | None) -> Results:
+        """Return the results after so many corrections, for reading while these are open; None for all."""
+        if number is None:
+            return self
         view = copy.copy(self)
         view.steps, view.undone, view._close = self.steps[: number + 1], [], lambda: None
         return view

@@ -90,14 +90,16 @@ def track(job: EditedJob) -> tuple[list[int], int | None, str | None]:
     """Track the corrections through some more frames.
 
     Returns:
-        These frames; how many are left, None at the end; and the warnings about the last change so far, as lines.
+        Those that now have all corrections; how many are left, None at the end; and the warnings about the last
+        change so far, as lines.
     """
 
     def step(editing: _Editing) -> tuple[list[int], int | None]:
         editing.tracking = editing.tracking or editing.session.track()
         positions, end = [], time.monotonic() + _STEP_SECONDS
         for position in editing.tracking:
-            positions.append(position)
+            if editing.session.is_on_last_target:
+                positions.append(position)
             if time.monotonic() >= end:
                 return positions, editing.session.pending
         editing.tracking = None
