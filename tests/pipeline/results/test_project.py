@@ -76,9 +76,8 @@ def test_a_project_lists_its_objects(project: Path, capsys: pytest.CaptureFixtur
     assert len(capsys.readouterr().out.splitlines()) == 4
 
 
-@pytest.mark.filterwarnings("ignore:.*changes nothing")  # the second click repeats the first
 def test_an_object_added_by_a_correction_is_listed(project: Path, capsys: pytest.CaptureFixture[str]) -> None:
-    for arguments, message in ((["--object", "4"], "object 4 is new"), (["--object", "4"], "2 corrections\n")):
+    for arguments, message in ((["--object", "4"], "object 4 is new"), (["--object", "4"], ": 1 correction\n")):
         assert main(["correct", str(project), "--add", "0.9,0.1@0.5s", *arguments]) == 0
         assert message in capsys.readouterr().out
     objects = find_objects(project, VideoOptions())
