@@ -90,8 +90,8 @@ def test_a_stroke_keeps_its_shape_while_it_moves_with_its_thing():
 
 def test_a_stroke_does_not_stay_on_the_background_that_its_thing_has_left(monkeypatch):
     """Under a thin or blurred thing, the background can look the same without it."""
-    left = np.zeros((HEIGHT, WIDTH), bool)
-    left[40:140, 200:204] = True
+    left = np.zeros((HEIGHT, WIDTH), np.float32)
+    left[40:140, 200:204] = 1
     monkeypatch.setattr(RigidShape, "find", lambda self, image: left)
     thing = MovingBox(BLUE, (4, 100), lambda n: (200, 40) if n == 0 else None)
     session, _, _ = open_session([BODY, thing], [1, 0])

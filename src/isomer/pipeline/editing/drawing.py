@@ -35,10 +35,9 @@ def draw_flaw(layers: Layers, target: Target, flaw: Mask) -> Patch:
     return create_patch(layers, removed=_cover_removed(layers, flaw | scraps))
 
 
-def draw_shape(layers: Layers, target: Target, shape: Mask) -> Patch:
+def draw_shape(layers: Layers, target: Target, shape: Probability) -> Patch:
     """Return the patch of a moved stroke. It alone reaches 255, which keeps the edge network from its outline."""
-    added = _blur(shape)
-    patch = create_patch(layers, added=added / added.max(), object_id=target.object_id)
+    patch = create_patch(layers, added=shape, object_id=target.object_id)
     patch.added[patch.added == patch.added.max()] = 255
     return patch
 

@@ -12,7 +12,7 @@ from isomer.flow import DISFlow, Flow
 from isomer.flow.cuts import is_repeated
 from isomer.flow.shot import Shot
 from isomer.flow.warp import carry_map
-from isomer.masks import Logits, Mask, iou
+from isomer.masks import Logits, Mask, Probability, iou
 from isomer.objects.geometry import coverage, depth_in, draw_box
 from isomer.objects.tracking.close_up import CERTAIN, CloseUp, Sought
 from isomer.pipeline.editing.color_evidence import ColorModel
@@ -80,8 +80,8 @@ class FlawFollower:
 
     def follow(
         self, positions: range, read_stored: Callable[[int], StoredFrame], is_patient: bool
-    ) -> Iterator[tuple[int, Mask, bool]]:
-        """Yield the position of each frame, its flaw, which may be empty, and whether that has the painted shape.
+    ) -> Iterator[tuple[int, Mask, Probability | None]]:
+        """Yield the position of each frame, its flaw, which may be empty, and the painted shape if the flaw has that.
 
         Args:
             positions: The frames in order, from the neighbor of the corrected one outward.
@@ -91,7 +91,7 @@ class FlawFollower:
         dis, image = DISFlow("fast", short_side=256), self._shot.image(self._start)
         rigid = RigidShape(image, self._flaw, round(_REACH * self._diagonal)) if self._keeps_shape else None
         marked = place = flaw = self._flaw
-        recent, misses, doubts, is_painted = _Memories(), 0, 0, self._keeps_shape
+        recent, misses, doubts, shape = _Memories(), 0, 0, None
         for position in positions:
             last_image, image, stored = image, self._shot.image(position), read_stored(position)
             if not is_repeated(last_image, image):
@@ -99,15 +99,14 @@ class FlawFollower:
                 marked, place = _carry(marked, flow), _carry(place, flow)
                 close_up = self._look(position, place)
                 thing, evidence = self._weigh(close_up, place, stored, recent)
-                shape = rigid and rigid.find(image)
-                is_painted = shape is not None and iou(shape, thing > 0) > _SAME_SHAPE
-                if shape is not None and is_painted:
-                    is_missing = select_touching(shape & stored.changeable, shape, stored.mask, rim=1).any()
-                    place, found = shape, shape & is_missing
+                shape = rigid.find(image) if rigid else None
+                if shape is not None and iou(shape > 0.5, thing > 0) > _SAME_SHAPE:
+                    place = shape > 0.5
+                    found = place & select_touching(place & stored.changeable, place, stored.mask, rim=1).any()
                 else:
-                    found = self._find(evidence, self._colors.weigh(image, place.shape), place, stored)
+                    shape, found = None, self._find(evidence, self._colors.weigh(image, place.shape), place, stored)
                 flaw = found | self._sweep(marked & (evidence > 0), stored)
-                is_recognized = found.any() and (is_painted or thing[found].mean() > _RECOGNIZED)
+                is_recognized = found.any() and (shape is not None or thing[found].mean() > _RECOGNIZED)
                 misses = 0 if flaw.any() else misses + 1
                 doubts = 0 if is_recognized else doubts + int((found & (stored.mask != self._adds)).any())
                 if max(misses, doubts) >= _PATIENCE and not is_patient:
@@ -119,7 +118,7 @@ class FlawFollower:
                 if self._first.corrected:
                     corrected = stored.mask | found if self._adds else stored.mask & ~found
                     recent = recent._replace(corrected=_memorize(close_up, corrected, self._first.corrected))
-            yield position, flaw, is_painted
+            yield position, flaw, shape if flaw.any() else None
 
     def _weigh(self, close_up: CloseUp, place: Mask, stored: StoredFrame, recent: _Memories) -> tuple[Logits, Logits]:
         """Return SAM 2's logits of the flaw as a thing, and all its evidence that a pixel is wrong."""

@@ -55,11 +55,11 @@ def _follow_flaw(workspace: Workspace, number: int, target: Target, later: range
         return StoredFrame(seen.main_mask if adds else seen.mask, seen.find_changeable(adds), is_corrected)
 
     def follow(positions: range, is_patient: bool) -> _Patches:
-        for position, flaw, is_painted in follower.follow(positions[1:], read_stored, is_patient):
+        for position, flaw, shape in follower.follow(positions[1:], read_stored, is_patient):
             layers = workspace.read_layers(position, number - 1)
             if not adds and target.object_id:
                 flaw = flaw & (layers.owners == target.object_id)
-            yield position, (draw_shape if is_painted and flaw.any() else draw_flaw)(layers, target, flaw)
+            yield position, draw_flaw(layers, target, flaw) if shape is None else draw_shape(layers, target, shape)
 
     if len(later) < 2 and len(earlier) < 2:
         return []
