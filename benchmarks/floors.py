@@ -2,8 +2,9 @@
 
     python benchmarks/floors.py DATA [--qualities NAME ...] [--sets NAME ...] [--against COMMAND] [--outputs FOLDER]
 
-DATA has the folders `whole`, `everyday`, `davis-dev`, `video/davis-train`, `alpha`, `fresh` and `clips`. A score holds
-if it is worse than its floor by at most 0.5, or by 3 in *flawed* and *held*; the harm of corrections has no tolerance.
+DATA has the folders `whole`, `everyday`, `davis-dev`, `video/davis-train`, `alpha`, `fresh`, `large` and `clips`.
+A score holds if it is worse than its floor by at most 0.5, or by 3 in *flawed* and *held*. The harm of corrections,
+the number of unsteady videos and the lag of `best` have no tolerance.
 With `--against`, the command of an installation of version 0.7.0, the limits on processor time are checked too, as the
 set `time`; that needs `ffmpeg`. The exit code is 1 if a floor or a limit is broken.
 """
@@ -16,7 +17,7 @@ import shlex
 import shutil
 import sys
 import tempfile
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from functools import partial
 from pathlib import Path
 from statistics import fmean, median
@@ -30,10 +31,13 @@ import numpy as np
 import points
 import reuse
 import speed
+import steady
 import whole
 
+from isomer import Segmenter
 from isomer.errors import InputError
 from isomer.evaluate import evaluate_zvos
+from isomer.evaluate.results import MethodResult
 
 QUALITIES = {
     "default": [],
@@ -59,6 +63,7 @@ FLOORS = {
             "wrong on held and touching": round(2 / 3 * _WRONG_POINTS["held and touching"], 1),
         },
         "reuse": {"second": 40},
+        "steady": {"unsteady": 3},  # half of the videos of 0.7.0
         "clicks": {"J": 86, "flawed": 37, "harmed": 0.3, "worse": 5},
         "painting": {"J": 88, "flawed": 27, "harmed": 0.2, "worse": 5},
     },
@@ -66,6 +71,7 @@ FLOORS = {
         "whole": {"J": 94.8, "flawed": 9, "pops": 2.0, "held": 85},
         "everyday": {"J": 95.3},
         "davis-dev": {"J&F": 91.0},
+        "beside-default": {"lag": 2},
         "alpha": {"edge": 8.3, "flicker": 8.8},
     },
     "fast": {
@@ -82,14 +88,15 @@ TIME_LIMITS = {quality: {"whole": 1.05, "presenter": 1.05} for quality in QUALIT
 _FURTHER_OPTIONS = {("best", "alpha"): ["--edges", "matte"]}  # by quality and set
 _HIGHER_IS_BETTER = ("J", "J&F", "held")
 _TOLERANCE = 0.5  # points
-_OTHER_TOLERANCES = {"flawed": 3.0, "held": 3.0, "harmed": 0.0, "worse": 0.0}
+_OTHER_TOLERANCES = {"flawed": 3.0, "held": 3.0, "harmed": 0.0, "worse": 0.0, "unsteady": 0.0, "lag": 0.0}
 _PEOPLE = "talk-", "body-", "group-"  # how the names of the videos for fringe begin
 _PRESENTER_FRAMES, _PRESENTER_PAIRS = 288, 3
 _PATHS = {
-    **dict.fromkeys(("davis-train", "clicks", "painting"), "video/davis-train"),
+    **dict.fromkeys(("davis-train", "beside-default", "clicks", "painting"), "video/davis-train"),
     "reuse": "whole",
     "presenter": "everyday/talk-plants.mp4",
     "points": ".",
+    "steady": "large",
 }
 """Paths in DATA, where they differ from the name of a set or job."""
 
@@ -128,11 +135,34 @@ def score_everyday(folder: Path, options: list[str], outputs: Path) -> dict[str,
     return {"J": 100 * fmean(everyday.score(clip, everyday.segment(clip, options)).j for clip in clips)}
 
 
-def score_davis(folder: Path, options: list[str], outputs: Path) -> dict[str, float]:
-    """Return the J&F of `isomer predict` with the official protocol."""
+def _evaluate_davis(folder: Path, options: list[str], outputs: Path) -> MethodResult:
     speed.measure_command([*speed.ISOMER, "predict", str(folder), "-q", "-o", str(outputs), *options])
     [method] = evaluate_zvos(outputs, folder).methods.values()
-    return {"J&F": 50 * (method.mean["J-mean"] + method.mean["F-mean"])}
+    return method
+
+
+def _read_j_and_f(scores: Mapping[str, float]) -> float:
+    return 50 * (scores["J-mean"] + scores["F-mean"])
+
+
+def score_davis(folder: Path, options: list[str], outputs: Path) -> dict[str, float]:
+    """Return the J&F of `isomer predict` with the official protocol."""
+    return {"J&F": _read_j_and_f(_evaluate_davis(folder, options, outputs).mean)}
+
+
+def score_lag(folder: Path, options: list[str], outputs: Path) -> dict[str, float]:
+    """Return by how much the J&F is below that of the default, in the sequence in which that is most."""
+    default = _evaluate_davis(folder, [], outputs.parent.with_name("default") / "davis-train").sequences
+    own = _evaluate_davis(folder, options, outputs).sequences
+    return {"lag": max(_read_j_and_f(default[name].scores) - _read_j_and_f(own[name].scores) for name in own)}
+
+
+def score_steady(folder: Path, options: list[str], outputs: Path) -> dict[str, float]:
+    """Return the number of videos of `large` and `fresh` that `steady.py` finds unsteady, without the later run."""
+    videos = sorted([*folder.glob("*.mp4"), *folder.with_name("fresh").glob("*.mp4")])
+    segmenter = Segmenter()
+    overlaps = [steady.measure(video, segmenter, folder=outputs) for video in videos]
+    return {"unsteady": steady.count_unsteady(overlaps, with_later=False)}
 
 
 def score_alpha(folder: Path, options: list[str], outputs: Path) -> dict[str, float]:
@@ -180,6 +210,8 @@ SETS: dict[str, Callable[[Path, list[str], Path], dict[str, float]]] = {
     "davis-dev": score_davis,
     "davis-train": score_davis,
     "alpha": score_alpha,
+    "beside-default": score_lag,
+    "steady": score_steady,
     "reuse": score_reuse,
     "fresh": score_fresh,
     "points": score_points,
