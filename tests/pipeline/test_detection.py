@@ -15,7 +15,7 @@ from isomer.cli.main import main
 from isomer.errors import ArgumentError, InputError
 from isomer.masks import iou
 from isomer.media.images.files import read_gray, read_image, write_image
-from isomer.objects.geometry import box_around, draw_box
+from isomer.objects.geometry import box_around
 from isomer.runtime.networks.detector import Detection, Detector, load_detector
 
 GREEN, YELLOW = (20, 190, 40), (220, 210, 10)
@@ -188,7 +188,7 @@ def test_somebody_whose_box_gave_only_a_part_is_completed_by_the_votes_and_liste
     arm = MovingBox(BLUE, (50, 70), lambda n: (90 + n, 70))  # in front, so the person has the same box without it
     monkeypatch.setattr(Detector, "__call__", lambda *_: [Detection((0.25, 0.16, 0.26, 0.62), {"person": 0.99})])
     monkeypatch.setattr(
-        "isomer.objects.tracking.group.outline_objects", lambda _, shown, *__: [np.where(shown, 8, -8).astype("f4")]
+        "isomer.objects.tracking.voted.outline_objects", lambda _, shown, *__: [np.where(shown, 8, -8).astype("f4")]
     )
     monkeypatch.setattr("isomer.objects.tracking.key_tracker.KeyFrameTracker.advance", copy_masks)
     frames, truths = segment_boxes([MovingBox(RED, (80, 120), lambda n: (80 + n, 30)), arm], 3, names=True)
@@ -209,32 +209,12 @@ def test_a_blank_frame_does_not_end_a_named_thing(color_network):
     assert iou(last.mask(), truths[-1] > 0) > 0.9
 
 
-@pytest.mark.parametrize(("quality", "ids"), [("default", [2]), ("best", [1, 2])])
-def test_best_adds_the_bicycle_that_the_network_misses(color_network, monkeypatch, quality, ids):
-    start = ColorBackend.start
-    monkeypatch.setattr(ColorBackend, "start", lambda self, x, flows: start(self, x * (x[..., 2:] < 150), flows))
-    rider = [MovingBox(MAGENTA, (90, 30), lambda n: (80 + n, 130)), MovingBox(RED, (60, 110), lambda n: (95 + n, 30))]
-    frames, truths = segment_boxes(rider, 3, quality=quality)
-    assert iou(frames[1].mask(), np.isin(truths[1], ids)) > 0.9
-
-
-def test_best_leaves_out_a_box_in_which_sam_is_undecided(color_network, monkeypatch):
-    def outline_with_cushion(_, box):
-        return np.where(draw_box(box, TRUTH[0].shape), np.where(TRUTH[0] == PERSON, 8, 0.5), -8).astype(np.float32)
-
-    monkeypatch.setattr(Detector, "__call__", lambda *_: [Detection((0.24, 0.14, 0.36, 0.66), {"person": 0.99})])
-    monkeypatch.setattr("isomer.objects.tracking.outline.outline_box", outline_with_cushion)
-    frames, truths = segment_boxes([MovingBox(RED, (80, 120), lambda n: (80, 30))], 3, quality="best")
-    assert min(iou(frame.mask(), truth > 0) for frame, truth in zip(frames, truths, strict=True)) > 0.9
-
-
-def test_best_goes_on_without_a_detector_and_says_so(color_network, monkeypatch):
+def test_best_needs_no_detector(color_network, monkeypatch):
     def fail(*_):
         raise InputError("cannot be downloaded")
 
     monkeypatch.setattr(Detector, "__init__", fail)
-    with pytest.warns(UserWarning, match="finds fewer things without the detector: cannot be downloaded"):
-        assert main(["segment", "clip", "--quality", "best", "--format", "masks", "-o", "out"]) == 0
+    assert main(["segment", "clip", "--quality", "best", "--format", "masks", "-o", "out"]) == 0
     assert worst("out", PERSON, DOG, CHAIR, BYSTANDER) > 0.9
 
 

@@ -1,6 +1,6 @@
 """List the models and licenses, print a model card, or download the detector.
 
-`isomer models download` fetches the detector in advance, so that object names and --quality best can use it offline.
+`isomer models download` fetches the detector in advance, so that object names and hiding work offline.
 """
 
 from __future__ import annotations

@@ -54,13 +54,13 @@ class CandidateFrame(NamedTuple):
         is_eligible: Whether enough motion or time has passed for a key frame. Others become one only for a special
             reason, such as the end of a shot.
         starts_shot: Whether it is the first frame of a shot.
-        create_input: Returns the input of the network.
+        create_input: Returns the input of the network for the frame or, given True, for its mirror image.
     """
 
     frame: Frame
     is_eligible: bool
     starts_shot: bool
-    create_input: Callable[[], NetworkInput]
+    create_input: Callable[[bool], NetworkInput]
 
 
 class InputBuilder:
@@ -114,15 +114,21 @@ class InputBuilder:
         with self._lock:
             return self._estimator(source, target)
 
-    def _create_late(self, frame: Frame, earlier: Frame, pairs: tuple[FlowEnds, ...]) -> NetworkInput:
+    def _create_late(
+        self, frame: Frame, earlier: Frame, pairs: tuple[FlowEnds, ...], is_mirrored: bool
+    ) -> NetworkInput:
         if pairs:
-            return self._create_input(frame, tuple(pair.estimate(self._estimate) for pair in pairs))
-        return self.create_input(frame, frame if is_blank(earlier.decoded) else earlier)
+            flows = tuple(pair.estimate(self._estimate) for pair in pairs)
+        else:
+            flows = (-self._estimate(frame, frame if is_blank(earlier.decoded) else earlier),) * 2
+        return self._create_input(frame, flows, is_mirrored)
 
     @timed("resize")
-    def _create_input(self, frame: Frame, estimated: tuple[Flow, ...]) -> NetworkInput:
+    def _create_input(self, frame: Frame, estimated: tuple[Flow, ...], is_mirrored: bool = False) -> NetworkInput:
         size = self.network_size(*frame.size)
         image = frame.decoded.resize(size)
+        if is_mirrored:
+            image, estimated = np.ascontiguousarray(image[:, ::-1]), tuple(map(mirror_flow, estimated))
         images, flows = [image], [estimated[0]]
         if self._views > 1:
             forward, backward = estimated

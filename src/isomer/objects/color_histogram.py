@@ -6,9 +6,13 @@ import cv2
 import numpy as np
 from numpy.typing import NDArray
 
+from isomer.masks import Mask
+from isomer.objects.geometry import distance_to
+
 _SHAPE = (8, 16, 16)  # number of bins for lightness and for the two color axes of CIE Lab
 _MAX_CHROMA = 64
 """Distance from gray, in units of Lab, up to which colors have their own bins; few surfaces are more colorful."""
+_AROUND = 0.1  # fraction of the diagonal up to which the background counts as around an object
 
 COLOR_COUNT = int(np.prod(_SHAPE))
 """Number of color indices."""
@@ -39,3 +43,9 @@ def count_colors(colors: ColorIndices) -> NDArray[np.float32]:
 def normalize_counts(counts: NDArray[np.float32]) -> ColorHistogram:
     """Return the histogram of pixel counts, float32 [COLOR_COUNT]; all 0 if there are no pixels."""
     return np.asarray(counts / max(float(counts.sum()), 1), np.float32)
+
+
+def compare_colors(colors: ColorIndices, mask: Mask, objects: Mask) -> NDArray[np.float32]:
+    """Return by how much each color is more common in a mask than around it, where there are no objects."""
+    around = (distance_to(mask) < _AROUND * np.hypot(*mask.shape)) & ~objects
+    return normalize_counts(count_colors(colors[mask])) - normalize_counts(count_colors(colors[around]))

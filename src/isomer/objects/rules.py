@@ -50,8 +50,6 @@ class TrackingRules:
     # support from which on an object begins or returns, and below which it ends
     min_support: float = 0.6
     lost_support: float = 0.15
-    # support from which on the outline in a detector's box is taken; the box of a pet often has its owner too
-    box_support: float = 0.8
     # area from which on a region that no object explains may become one, and from which on it may in a few frames
     # only; both as fractions of the area of all objects
     min_area: float = 0.04
@@ -62,12 +60,14 @@ class TrackingRules:
     retry_interval: int = 96
     # area, as a fraction of the frame, from which on something at rest that the camera turns to is a new object
     near_area: float = 0.08
-    # number of main objects, and of bystanders, at one time
-    max_objects: int = 6
+    # number of tracks in a group from which on further objects share one
+    max_tracks: int = 12
+    # the same for objects that are to be hidden; a shared track loses somebody more easily
+    max_hidden: int = 24
+    # number of bystanders at one time, unless they are to be hidden
+    max_bystanders: int = 6
     # number of things at one time that they hold
     max_things: int = 3
-    # number of bystanders at one time that are to be hidden
-    max_hidden: int = 24
     # disagreement of two frames' masks that is a gap of 1: the diameter of a disk as a fraction of the diagonal, or an
     # area as a fraction of that of the objects
     max_gap_thickness: float = 0.025
@@ -103,6 +103,6 @@ class KeyFramePace:
 
 
 SPARSE = KeyFramePace(is_dense=False, max_gap=4, motion_urgency=3, allowance=1.5, max_savings=24)
-"""The pace of the default."""
+"""The usual pace."""
 DENSE = KeyFramePace(is_dense=True, max_gap=1, motion_urgency=1.5, allowance=3, max_savings=48)
-"""The pace for the best quality, and for hiding, where no limb may be late."""
+"""The pace for hiding, where no limb may be late."""

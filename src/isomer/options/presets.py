@@ -29,28 +29,16 @@ class QualityPreset:
     detail: int = 256
     tracking: int = 448
     _: KW_ONLY  # no option sets the others
-    seeks_objects: bool = False  # whether the detector helps the tracker with first outlines
     # weight of detail in the tracker's key frames; up to 0.5 it changes a mask only where SAM 2 is the less sure one
     key_detail: float = 0.0
-    memories: int = 1  # number of recent key frames by which the tracker finds an object
-    has_dense_keys: bool = False  # whether the tracker takes many key frames instead of small close-ups between few
+    is_fine: bool = False  # whether the frames between the tracker's key frames get more close-ups, with more pixels
     has_ropes: bool = False  # whether taut ropes and rods are sought
-    max_gap: float = 1.0  # disagreement of two key frames that filling may bridge, as a multiple of the usual one
     has_faint_bystanders: bool = True  # whether the model leaves only a trace of them; its metadata decides
 
 
 QUALITY_PRESETS = {
     "fast": QualityPreset(size=256, detail=192, tracking=0),
     "default": QualityPreset(),
-    "best": QualityPreset(
-        key_interval=12,
-        tracking=672,
-        seeks_objects=True,
-        key_detail=0.15,
-        memories=3,
-        max_gap=0.5,
-        has_dense_keys=True,
-        has_ropes=True,
-    ),
+    "best": QualityPreset(key_detail=0.15, is_fine=True, has_ropes=True),
 }
 """Presets from fast to accurate; the README has their speed and accuracy."""

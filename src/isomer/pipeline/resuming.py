@@ -60,13 +60,13 @@ def start_tracker(
     candidates: Iterator[CandidateFrame], task: MapTask, networks: StreamNetworks, voter: Voter
 ) -> TrackerStart:
     """Return a new state of the tracker, or the task's saved one. The voter is turned off if the state needs none."""
-    shared = {"propose": voter, "sam": networks.sam, "detect": networks.detect, "describe": networks.describe}
+    shared = {"propose": voter, "sam": networks.sam, "describe": networks.describe}
     first = task.first_position
     if task.state_file:
         state, candidates = _restore_state(task.state_file, candidates, first, shared)
     else:
         identities = Identities(networks.describe) if task.has_objects else None
-        state = TrackerState(task.search._replace(detect=networks.detect), identities, first, first, first)
+        state = TrackerState(task.search, identities, first, first, first)
     voter.is_on = state.search.has_votes
 
     offer_state = None

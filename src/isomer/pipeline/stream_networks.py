@@ -18,7 +18,6 @@ from isomer.runtime import Runtime, create_backend
 from isomer.runtime.backend import read_encoder
 from isomer.runtime.backends.shared_dinov2 import FrameFeatures, SharedDinov2Backend
 from isomer.runtime.machine import usable_cores
-from isomer.runtime.networks.detector import try_detector
 from isomer.runtime.networks.sam2 import load_sam2
 
 _DINOV2_WEIGHT = 0.4  # that its maps keep beside detail, without the tracker: it is better at what belongs to an object
@@ -33,7 +32,6 @@ class StreamNetworks:
         main: Runs the main network.
         features: Has DINOv2's features of its inputs; None for a model with another encoder.
         sam: The tracker's network; None without tracking.
-        detect: Runs the detector for the tracker; None if the quality does without it, or it cannot be had.
         describe: Reads the objects that return, to tell who is who.
         detail: Adds limbs and gaps.
         edges: Draws the edges; it loads its network when it is used.
@@ -69,8 +67,6 @@ class StreamNetworks:
             preset.detail, runtime, is_parallel=bool(preset.tracking), rough_weight=rough_weight
         )
         self.sam = load_sam2(runtime) if preset.tracking else None
-        seeks_objects = preset.tracking and preset.seeks_objects
-        self.detect = try_detector(runtime, "quality best finds fewer things") if seeks_objects else None
         self.describe = load_describer(runtime)
         self.edges = EdgeRefiner(options.edges, runtime, options.window)
 

@@ -7,7 +7,7 @@ from drawn_objects import BLUE, RED, ColorBackend, MovingBox, render_boxes
 
 from isomer import Segmenter
 from isomer.masks import iou
-from isomer.objects.tracking import group
+from isomer.objects.tracking import voted
 from isomer.objects.tracking.named import Search
 from isomer.pipeline.map_task import MapTask
 from isomer.runtime.networks.sam2 import MASK_SIDE, Memory
@@ -45,7 +45,7 @@ def keeps_thing(monkeypatch, vote_for_blue, *, is_outlined, length=50, is_genero
     def outline(close_up, *_):
         return [close_up.decode([(0.45, 0.5)])[3 if is_outlined else 0].logits * 20]
 
-    monkeypatch.setattr(group, "outline_objects", outline)
+    monkeypatch.setattr(voted, "outline_objects", outline)
     body = MovingBox(RED, (130, 140), lambda n: (50 + n // 2, 20))
     frames, truths = zip(
         *render_boxes([body, MovingBox(BLUE, (22, 22), lambda n: (180 + n // 2, 80))], length), strict=True
@@ -105,8 +105,8 @@ def test_of_two_first_outlines_the_one_that_fits_all_votes_is_taken(monkeypatch,
         return [close_up.decode([(0.85, 0.5) if len(calls) - 1 == wrong else (0.35, 0.5)])[0].logits * 20]
 
     calls = []
-    monkeypatch.setattr(group, "outline_objects", outline)
-    monkeypatch.setattr(group, "_ROUNDS", 1)
+    monkeypatch.setattr(voted, "outline_objects", outline)
+    monkeypatch.setattr(voted, "_ROUNDS", 1)
     frames, truths = zip(*render_boxes([MovingBox(RED, (130, 140), lambda n: (50 + n, 20))], 20), strict=True)
     segmenter = Segmenter(backend=ColorBackend(), tracking=448, detail=0, edges="map")
     for frame, truth in zip(segmenter([frame.image for frame in frames]), truths, strict=True):

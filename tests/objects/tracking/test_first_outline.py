@@ -3,11 +3,10 @@ from __future__ import annotations
 import numpy as np
 import pytest
 
-from isomer.objects.geometry import box_around, cell_at
+from isomer.objects.geometry import cell_at
 from isomer.objects.tracking.close_up import Candidate
-from isomer.objects.tracking.outline import outline_objects
+from isomer.objects.tracking.outline import drop_doubted_pieces, outline_objects
 from isomer.objects.tracking.wholes import Proposals
-from isomer.runtime.networks.detector import Detection
 
 BODY, FOOT, FLOOR = np.zeros((3, 90, 120), bool)
 BODY[10:70, 30:90], FOOT[70:78, 30:45], FLOOR[70:78, 70:90] = True, True, True
@@ -26,20 +25,6 @@ class Undecided:
 def test_the_map_decides_where_masks_of_one_thing_disagree(shown):
     (logits,) = outline_objects(Undecided(), shown, shown, shown.sum())
     np.testing.assert_array_equal(logits > 0, shown)
-
-
-class RaggedInBox:
-    """A close-up in which a box alone gives a body with a hole, and points on it the whole body."""
-
-    def decode(self, add=(), remove=(), box=None):
-        logits = np.where(BODY, 8, -8).astype(np.float32)
-        logits[20:26, 40:46] = -1 if len(add) < 2 else 8
-        return [Candidate(logits, 0.9)] * 4
-
-
-def test_the_outline_in_a_detectors_box_has_no_hole_that_points_close():
-    (logits,) = outline_objects(RaggedInBox(), BODY, BODY, BODY.sum(), [[Detection(box_around(BODY), {"person": 1})]])
-    np.testing.assert_array_equal(logits > 0, BODY)
 
 
 class Repeating:
@@ -64,10 +49,18 @@ def test_a_first_outline_keeps_only_the_holes_that_the_network_is_sure_of(logit,
 
 def test_a_whole_that_has_most_of_an_earlier_object_gets_all_of_it():
     driver, head, tractor = np.zeros((3, *BODY.shape), bool)
-    driver[5:45, 50:70], head[5:17, 50:70], tractor[45:85, 10:110] = True, True, True
+    driver[2:52, 35:85], head[2:14, 35:85], tractor[62:88, 25:95] = True, True, True
     close_up, shown = Repeating(np.where(driver, 8, -8), np.where(tractor | driver & ~head, 8, -8)), driver | tractor
-    (outline,) = outline_objects(close_up, shown, shown, shown.sum(), [[Detection(box_around(driver), {"person": 1})]])
+    (outline,) = outline_objects(close_up, shown, shown, shown.sum())
     np.testing.assert_array_equal(outline > 0, shown)
+
+
+@pytest.mark.parametrize(("logit", "vote", "is_kept"), [(2, 0.6, False), (8, 0.6, True), (2, 0.99, True)])
+def test_a_separate_piece_stays_if_the_tracker_or_the_votes_are_sure_of_it(logit, vote, is_kept):
+    piece = np.zeros_like(BODY)
+    piece[40:55, 100:115] = True
+    logits = drop_doubted_pieces(np.float32(np.select([BODY, piece], [8, logit], -8)), np.float32(BODY + vote * piece))
+    np.testing.assert_array_equal(logits > 0, BODY | piece if is_kept else BODY)
 
 
 class PersonWithMug:

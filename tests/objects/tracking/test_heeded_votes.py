@@ -1,4 +1,4 @@
-"""In the best quality, a vote decides where the tracker is unsure."""
+"""A vote decides where the tracker is unsure."""
 
 from unittest.mock import patch
 
@@ -33,8 +33,7 @@ def test_a_vote_that_doubts_the_object_has_no_say():
 
 
 @pytest.mark.heavy
-@pytest.mark.parametrize("quality", ["best", "default"])
-def test_a_foot_that_the_tracker_just_misses_comes_back(color_sam, quality):
+def test_a_foot_that_the_tracker_just_misses_comes_back(color_sam):
     frames, truths = zip(*render_boxes([MovingBox(BLUE, (100, 140), lambda n: (20 + n, 20))], 120), strict=True)
     decode = color_sam.decode_batch
 
@@ -46,11 +45,9 @@ def test_a_foot_that_the_tracker_just_misses_comes_back(color_sam, quality):
             foot[foot > 0] = -1
         return answers
 
-    segmenter = Segmenter(backend=ColorBackend(), quality=quality, tracking=448, detail=0, edges="map", smoothing=0)
-    with (
-        patch.object(color_sam, "decode_batch", miss_the_foot),
-        patch("isomer.objects.tracking.group.ObjectGroup._correct_outlines"),
-    ):
+    segmenter = Segmenter(backend=ColorBackend(), tracking=448, detail=0, edges="map", smoothing=0)
+    with patch.object(color_sam, "decode_batch", miss_the_foot):
         masks = [frame.mask() for frame in segmenter([frame.image for frame in frames])]
     kept = [mask[145:155][truth[145:155] > 0].mean() for mask, truth in zip(masks, truths, strict=True)]
-    assert min(kept[:48]) < 0.5 < np.mean(kept[72:108])
+    assert np.mean(kept[:48]) > 0.5, "the frames of the first choice"
+    assert np.mean(kept[72:108]) > 0.5

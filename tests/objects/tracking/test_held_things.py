@@ -1,7 +1,6 @@
 """Held things, and further objects that need a second sign, with stand-ins that know boxes by color."""
 
 import json
-import warnings
 from dataclasses import replace
 from unittest.mock import patch
 
@@ -84,7 +83,9 @@ def test_a_thing_is_outlined_in_the_vote_that_is_surest_of_it():
     for surest in range(3):
         votes = {n: np.float32(player + (0.99 if n == surest else 0.75) * racket) for n in range(3)}
         players = dict.fromkeys(votes, player)
-        assert Dispute(votes, players, players, is_missing=True).clearest == surest
+        dispute = Dispute(votes, players, players, is_missing=True)
+        assert dispute.find_strongest({})[0] == surest
+        assert dispute.find_strongest({surest: racket})[0] != surest
 
 
 @pytest.mark.parametrize(
@@ -99,7 +100,7 @@ def test_a_thing_needs_surer_votes_where_it_may_be_a_gap(place, later, is_kept):
     players = dict.fromkeys(votes, player)
     dispute = Dispute(votes, players, players, is_missing=True)
     assert dispute.is_serious
-    assert dispute.is_settled_by(dict.fromkeys(votes, thing)) == is_kept
+    assert dispute.is_settled_by(dict.fromkeys(votes, thing), 0) == is_kept
 
 
 @pytest.mark.parametrize(("size", "is_kept"), [((190, 3), True), ((24, 24), False)], ids=["stick", "hat"])
@@ -138,7 +139,7 @@ def test_after_an_armchair_a_second_piece_is_cut_only_if_the_votes_deny_most_of_
 
     with (
         patch.object(color_sam, "attend", repeat_first_outline),
-        patch("isomer.objects.tracking.group.outline_objects", return_value=[np.float32(np.where(truths[0], 8, -8))]),
+        patch("isomer.objects.tracking.voted.outline_objects", return_value=[np.float32(np.where(truths[0], 8, -8))]),
     ):
         frames = segment(images, Denying())
     kept = [measure_kept(frames, truths, n).mean() > 0.5 for n in (1, 2, 3)]
@@ -156,7 +157,7 @@ def test_the_votes_cut_a_hole_only_where_the_background_shows(left, color, is_fa
     image = np.uint8(np.where(body[..., None], RED, BLUE))
     image[denied] = color
     dispute = Dispute({0: np.float32(body & ~denied)}, {0: body}, {0: body}, is_missing=False)
-    assert dispute.is_false_hole(image, dispute.regions[0][0]) == is_false
+    assert dispute.is_false_hole(image, 0, dispute.regions[0][0]) == is_false
 
 
 def test_the_only_object_is_kept_whole_although_the_votes_show_only_scraps_of_it(color_sam):
@@ -292,17 +293,3 @@ def test_a_candidate_whose_jumps_need_further_votes_is_judged_by_those_that_prop
     with patch("isomer.flow.cuts._shows_the_same", lambda *_: True):
         frames = segment(images, ColorBackend(), key_interval=4)
     assert measure_kept(frames, truths, 1)[:12:4].min() > 0.8
-
-
-@pytest.mark.parametrize(("count", "warns"), [(6, False), (8, True)])
-def test_more_objects_than_are_kept_give_a_warning(color_sam, count, warns):
-    boxes = [MovingBox(RED, (44, 56), lambda n, k=k: (12 + 76 * (k % 4) + n, 20 + 90 * (k // 4))) for k in range(count)]
-    attend = color_sam.attend
-
-    def find_only_itself(features, references, *recent):
-        return attend(features, references)._replace(coarse=references[0].cells)
-
-    with patch.object(color_sam, "attend", find_only_itself), warnings.catch_warnings(record=True) as caught:
-        warnings.simplefilter("always")
-        segment(render(boxes, 4)[0], ColorBackend())
-    assert any("more objects at a time" in str(warning.message) for warning in caught) == warns

@@ -15,11 +15,8 @@ from isomer.runtime.networks.detector import Detection
 
 ANIMALS = {"bird", "cat", "dog", "horse", "sheep", "cow", "elephant", "bear", "zebra", "giraffe", "teddy bear"}
 VEHICLES = {"bicycle", "car", "motorcycle", "airplane", "bus", "train", "truck", "boat"}
-RIDDEN = {"bicycle", "motorcycle", "horse", "skateboard", "surfboard", "snowboard", "skis"}
 LIVING = "person", "animal"
 """Kinds that a video is likely about even if they rest."""
-Being = Sequence[Detection]
-"""A person or an animal, then what it rides."""
 
 
 class Sighting(NamedTuple):
@@ -109,20 +106,6 @@ def remove_repetitions(detections: Sequence[Detection]) -> list[Detection]:
         if not any(_is_repetition(detection, earlier) for earlier in kept):
             kept.append(detection)
     return kept
-
-
-def list_beings(detections: Sequence[Detection]) -> list[Being]:
-    """Return each certain person and animal in a frame, with what it rides; the largest first."""
-    certain = [detection for detection in remove_repetitions(detections) if detection.score >= RULES.certainty]
-    items = [item for item in certain if item.name in RIDDEN - ANIMALS]
-    beings = sorted((d for d in certain if kind_of(d.name) in LIVING), key=lambda d: -d.box[2] * d.box[3])
-    return [[d, *(item for item in items if d.name == "person" and is_ridden(item.box, d.box))] for d in beings]
-
-
-def is_ridden(box: Box, body: Box) -> bool:
-    """Whether the box of a person is above another one, as that of a rider is."""
-    is_above = body[1] < box[1] and box[0] < body[0] + body[2] / 2 < box[0] + box[2]
-    return is_above and overlap(box, body) > 0
 
 
 def kind_of(name: str) -> str:

@@ -1,7 +1,7 @@
 """Votes correct outlines: where several of them clearly disagree with an object, SAM 2 outlines that place again.
 
 What the object lacks becomes a *thing* with a track of its own, because SAM 2 soon drops a club from the mask of a
-golfer. What it has in excess is cut off. Here the votes only give points: alone, they are too coarse for a mask.
+golfer. What it has in excess is trimmed. Here the votes only give points: alone, they are too coarse for a mask.
 """
 
 from __future__ import annotations
@@ -16,7 +16,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from isomer.masks import Logits, Mask, Probability, iou, touched_regions
-from isomer.objects.color_histogram import count_colors, normalize_counts, quantize_colors
+from isomer.objects.color_histogram import compare_colors, quantize_colors
 from isomer.objects.geometry import box_around, contact, coverage, distance_to, spread_points
 from isomer.objects.rules import TRACKING
 from isomer.objects.tracking.close_up import CloseUp
@@ -37,7 +37,6 @@ _SURE = 0.8  # median probability of a thing in the vote in which it is outlined
 # also show a gap between limbs, but less surely than a cup before a shirt.
 _FREE, _ENCLOSED = 0.5, 0.95
 _HOLE = 0.8  # contact with the object from which on a region would be a hole in it
-_AROUND = 0.1  # fraction of the diagonal up to which the background around an object may show through a hole
 _SEAM = 0.006  # fraction of the diagonal by which the outline of a vote may be off
 _MIN_AREA = 0.005  # of a disputed region beyond that seam, as a fraction of that of the object
 _MIN_FIT = 0.3  # IoU of a disputed region with the change that SAM 2 proposes for it
@@ -70,39 +69,51 @@ class Dispute:
         count, fraction = _MIN_MISSING if self.is_missing else _MIN_EXCESS
         return len(self.regions) >= max(count, fraction * len(self.masks)) and min(self.regions) < median(self.masks)
 
-    @cached_property
+    def find_strongest(self, tried: Mapping[int, Mask]) -> tuple[int, Mask] | None:
+        """Return the missing region that is largest and surest, with the position of its vote, but no tried one."""
+        untried = [
+            (position, region)
+            for position, regions in self.regions.items()
+            for region in regions
+            if position not in tried or coverage(tried[position], region) < 0.5
+        ]
+
+        def weigh(place: tuple[int, Mask]) -> float:
+            position, region = place
+            return float((2 * self.votes[position][region] - 1).clip(0).sum())
+
+        return max(untried, key=weigh, default=None)
+
+    @property
     def clearest(self) -> int:
-        """Position of the vote in which to outline the regions."""
-        if self.is_missing:  # its size says little: a racket may show only its edge, or the object may have a part
-            masks = {n: np.any(regions, 0) for n, regions in self.regions.items()}
-            return max(masks, key=lambda n: float(self.votes[n][masks[n]].mean()))
+        """Position of the vote in which to outline an excess."""
         return rank_frames({n: int(np.count_nonzero(regions)) for n, regions in self.regions.items()})[0]
 
-    def is_false_hole(self, image: NDArray[np.uint8], region: Mask) -> bool:
-        """Whether a region of the clearest vote lies within the object and has its colors, given that frame's image.
+    def is_false_hole(self, image: NDArray[np.uint8], position: int, region: Mask) -> bool:
+        """Whether a region of a vote lies within the object and has its colors, given that frame's image.
 
         The votes see the road through a wheel, but they also take the middle of a white shirt for a wall.
         """
-        vote, mask, drawn = self.votes[self.clearest], self.masks[self.clearest], self.drawn[self.clearest]
+        vote, mask, drawn = self.votes[position], self.masks[position], self.drawn[position]
         if contact(region, mask & ~region) < _HOLE:
             return False
-        colors, around = quantize_colors(image, mask.shape), distance_to(mask) < _AROUND * np.hypot(*mask.shape)
-        own, other = (normalize_counts(count_colors(colors[area])) for area in (mask & (vote > 0.5), around & ~drawn))
-        return coverage((own > other)[colors], region) > 0.5
+        colors = quantize_colors(image, mask.shape)
+        return coverage(compare_colors(colors, mask & (vote > 0.5), drawn)[colors] > 0, region) > 0.5
 
-    def outline(self, close_up: CloseUp, logits: Logits, region: Mask) -> Logits | None:
+    def outline(self, close_up: CloseUp, logits: Logits, position: int, region: Mask) -> Logits | None:
         """Return the missing thing, or the object without its excess; None if SAM 2 finds no such outline.
 
         Args:
-            close_up: The frame of the clearest vote.
+            close_up: The frame of a vote.
             logits: The object in that frame.
+            position: Its position.
             region: One of that vote's regions.
         """
         mask, points = logits > 0, spread_points(region, 3)
         pieces = close_up.decode(points, box=box_around(region)) + close_up.decode(points[:1])
         if self.is_missing:
             thing = _fit([piece.logits for piece in pieces if coverage(mask, piece.mask) < 0.5], region, ~mask)
-            if thing is None or self._measure_vote({self.clearest: thing > 0}) <= _SURE:
+            if thing is None or self._measure_vote({position: thing > 0}) <= _SURE:
                 return None
             return close_doubtful_holes(thing)
         # The region is a piece of the object's outline, as a shadow is, or has one of its own, as an armchair has.
@@ -110,11 +121,11 @@ class Dispute:
         excess = _fit([-whole.logits for whole in wholes] + [piece.logits for piece in pieces], region, mask)
         if excess is None:
             return None
-        is_near = distance_to(_find_change(excess, region, mask)) < _measure_seam(mask)
+        is_near = distance_to(_find_change(excess, region, mask)) < measure_seam(mask)
         return np.where(is_near, -np.logaddexp(-logits, excess), logits)
 
-    def is_settled_by(self, outlined: Mapping[int, Mask]) -> bool:
-        """Whether the tracked result of `outline` pleases half of the votes that have asked, and all on the whole."""
+    def is_settled_by(self, outlined: Mapping[int, Mask], position: int) -> bool:
+        """Whether the track of `outline` at a position pleases half of the votes that asked, and all on the whole."""
         changed = {}
         for n, mask in self.masks.items():
             new = outlined.get(n, np.zeros_like(mask))
@@ -131,7 +142,7 @@ class Dispute:
             return False
         if not self.is_missing:
             return bool(sum(gains.values()) > 0)
-        enclosed = contact(changed[self.clearest][0], self.drawn[self.clearest])
+        enclosed = contact(changed[position][0], self.drawn[position])
         return self._measure_vote(outlined) > _FREE + enclosed * (_ENCLOSED - _FREE)
 
     def _measure_vote(self, thing: Mapping[int, Mask]) -> float:
@@ -147,7 +158,7 @@ class Dispute:
             disputed, is_clear, agreed = touched_regions(vote > _LINKED, mask) & ~drawn, vote > _SHOWN, drawn
         else:
             disputed, is_clear, agreed = mask & (vote < _LINKED), vote < _DENIED, vote > 0.5
-        seam = _measure_seam(mask)
+        seam = measure_seam(mask)
         _, cores = cv2.connectedComponents((disputed & (distance_to(agreed) > seam)).view(np.uint8))
         areas = np.bincount(cores[is_clear & (cores > 0)])
         for number in np.argsort(-areas, kind="stable")[: TRACKING.max_things]:
@@ -155,7 +166,8 @@ class Dispute:
                 yield disputed & (distance_to(cores == number) <= seam + 1)
 
 
-def _measure_seam(mask: Mask) -> float:
+def measure_seam(mask: Mask) -> float:
+    """Return the pixels by which the outline of a vote may be off, in masks of that shape."""
     return _SEAM * float(np.hypot(*mask.shape))
 
 

@@ -2,26 +2,30 @@
 
 from __future__ import annotations
 
+import math
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from functools import cached_property
-from itertools import pairwise
+from itertools import combinations, pairwise
+from statistics import fmean
 
 import numpy as np
 
 from isomer.flow.own_motion import has_appeared, measure_motion_against_surroundings
-from isomer.masks import Mask
+from isomer.masks import Mask, iou
 from isomer.objects.geometry import contact, count_common, coverage, is_covered
 from isomer.objects.rules import RULES, TRACKING
 from isomer.objects.tracking.track import Track
 from isomer.objects.tracking.waiting_keys import WaitingKeys
 
-_AT_REST = 0.0005  # motion, as a fraction of the diagonal, that is the noise of the flow
+_AT_REST = 0.001  # motion, as a fraction of the diagonal, that is as likely the noise of the flow as not
+_TINY = 1e-6  # keeps log odds finite
 _STEP = 2  # frames over which motion is measured
 _PARALLAX = 2 / 3  # fraction of its surroundings' motion by which that of scenery may differ
 _SWEEP = 0.3  # fraction of the frame's width that somebody crosses who passes the lens
 _SURE = 0.9  # probability that the votes give to an object at rest
 _CERTAIN = 0.97  # the same beside another object, where it may be a bystander, a picture or a hat on a chair
+_MOTION_WEIGHT = 4  # log odds that clear motion of its own adds to those of the votes
 
 
 def decide(evidence: Evidence) -> bool:
@@ -51,7 +55,15 @@ def decide(evidence: Evidence) -> bool:
         return True
     if candidate.is_late:
         return (evidence.is_lively or evidence.arrival is not None) and not evidence.passes_lens
-    return evidence.certainty > (_SURE if evidence.is_leading else _CERTAIN) or evidence.is_lively
+
+    # Sure votes are enough for one of the first objects. What they lack, its motion can make up for.
+    needed = _to_log_odds(_SURE if evidence.is_leading else _CERTAIN)
+    voted = _to_log_odds(evidence.certainty)
+    return voted > needed or voted + _MOTION_WEIGHT * evidence.motion > needed
+
+
+def _to_log_odds(probability: float) -> float:
+    return math.log((probability + _TINY) / (1 - probability + _TINY))
 
 
 @dataclass(frozen=True)
@@ -148,11 +160,27 @@ class Evidence:
         return not self.others or (self.size > 0.5 and any(map(self._touches_others, self._masks)))
 
     @property
+    def motion(self) -> float:
+        """How clearly it moves by itself in all its votes, from 0 to 1; 1 in a shot of one frame."""
+        return fmean(self._moves.values()) if self._moves else 1.0
+
+    @property
     def is_lively(self) -> bool:
         """Whether it moves by itself in half of its frames, or touches an object and has certain votes."""
         is_certain = self.certainty > _CERTAIN
-        count = sum(moves or (is_certain and self._touches_others(n)) for n, moves in self._moves.items())
+        count = sum(1 if is_certain and self._touches_others(n) else moves for n, moves in self._moves.items())
         return 2 * count >= len(self._moves)
+
+    @property
+    def stays_behind(self) -> bool:
+        """Whether a doubtful thing keeps its place better than its holder. A held one is smaller, and would not."""
+        assert self.track.holder
+        holder = self.track.holder.read_masks(self._masks)
+        if len(holder) < 2 or self.certainty > _SURE:
+            return False
+        pairs = list(combinations(holder, 2))
+        own_overlap = fmean(iou(self._masks[one], self._masks[other]) for one, other in pairs)
+        return own_overlap > fmean(iou(holder[one], holder[other]) for one, other in pairs)
 
     @cached_property
     def arrival(self) -> int | None:
@@ -183,8 +211,8 @@ class Evidence:
         return self.track.read_masks(self.candidate.free if self.candidate else self.waiting.votes.positions)
 
     @cached_property
-    def _moves(self) -> dict[int, bool]:
-        """Whether it moves by itself, by the position of a vote."""
+    def _moves(self) -> dict[int, float]:
+        """How clearly it moves by itself, from 0 to 1, by the position of a vote."""
         (first, last), moves = (self.waiting.keys[0], self.waiting.keys[-1]), {}
         for position, mask in self._masks.items():
             other = min(position + _STEP, last) if position < last else max(position - _STEP, first)
@@ -192,9 +220,9 @@ class Evidence:
                 others = self.waiting.read_votes()[position] | self._draw([*self.others, *self.in_front], position)
                 link = self.waiting.frames.link(position, other)
                 own, around = measure_motion_against_surroundings(link, mask, others)
-                moves[position] = own >= _AT_REST and bool(
-                    own >= _PARALLAX * around or mask.mean() >= TRACKING.near_area
-                )
+                parallax = _PARALLAX * around if mask.mean() < TRACKING.near_area else 0
+                noise = max(_AT_REST, parallax)
+                moves[position] = own**2 / (own**2 + noise**2)
         return moves
 
     def _touches_others(self, position: int) -> bool:

@@ -77,7 +77,8 @@ class Identities:
                 if number in matches and (first := self._find_first(matches[number][0])) != ids[number]:
                     self.guesses[ids[number]] = first
             earlier = self._views.pop(ids[number], [])
-            self._views[ids[number]] = [*earlier[:1], *earlier[1:][2 - _VIEWS :], views[number]]
+            first_view, later_views = earlier[:1], [*earlier[1:], views[number]]
+            self._views[ids[number]] = first_view + later_views[-(_VIEWS - 1) :]
         return [ids[number] for number in range(len(arrivals))]
 
     def _match(

@@ -14,6 +14,7 @@ from isomer.flow.cuts import is_blank
 from isomer.flow.frame_window import FrameWindow
 from isomer.flow.warp import carry_map, resize_map
 from isomer.masks import Logits, Mask, Probability, find_outline
+from isomer.objects.color_histogram import compare_colors, quantize_colors
 from isomer.objects.filling.filler import FinishedFrame, find_small
 from isomer.objects.geometry import Box, coverage, measure_thickness
 from isomer.objects.rules import TRACKING
@@ -43,7 +44,6 @@ class KeyFrameTracker:
         frames: The frames.
         side: Side in pixels of the close-ups that the network reads.
         smoothing: Weight of an object's logits in the key frames before and after, where the picture is the same.
-        memories: Number of key frames, beside that of its first outline, by which an object is found in the next.
         max_gap: Gap between two key frames that filling may bridge; see `measure_gap`.
         is_generous: Whether a missed part is worse than a wrong one, as it is for hiding.
     """
@@ -54,11 +54,11 @@ class KeyFrameTracker:
         frames: FrameWindow,
         side: int = SIDE,
         smoothing: float = 1.0,
-        memories: int = 1,
         max_gap: float = 1.0,
         is_generous: bool = False,
     ) -> None:
-        self.frames, self._sam, self._side, self._memories, self._max_gap = frames, sam, side, memories, max_gap
+        self.frames, self._sam, self._side, self._max_gap = frames, sam, side, max_gap
+        self._is_generous = is_generous
         self._inertia = np.float32(smoothing / (1 + smoothing))  # below 1, or a mask would never change
         self._hindsight = Hindsight(frames, self._inertia, only_adds=is_generous)
         self._close_ups: OrderedDict[tuple[int, Box], CloseUp | None] = OrderedDict()  # None after resuming
@@ -101,7 +101,15 @@ class KeyFrameTracker:
 
     def begin(self, position: int, logits: Logits, around: Mask) -> Track:
         """Return the track of an object that has these logits in a frame, in the close-up around a mask."""
-        return Track([self.close_up(position, around).memorize(logits)], {position: logits})
+        return self.begin_in(self.close_up(position, around), position, logits)
+
+    def begin_in(self, close_up: CloseUp, position: int, logits: Logits) -> Track:
+        """Return the same, given the close-up."""
+        track = Track([close_up.memorize(logits)], {position: logits})
+        if not self._is_generous:
+            colors = quantize_colors(self.frames.image(position), logits.shape)
+            track.own_colors = compare_colors(colors, logits > 0, logits > 0) >= 0  # a new color may be a new light
+        return track
 
     def advance(
         self,
@@ -132,7 +140,7 @@ class KeyFrameTracker:
         nothing = np.zeros(self.frames.map_shape(target), bool)
         carried = {track: carry_map(track.logits[source], flow) for track in tracks if source in track.logits}
         expected = [carried[track] > 0 if track in carried else nothing for track in tracks]
-        count = self._memories if beyond is None else 2  # the key frames on both sides
+        count = 1 if beyond is None else 2  # the last key frame, or those on both sides
         sought = [
             Sought(t.references, t.recall(source, target, count), m) for t, m in zip(tracks, expected, strict=True)
         ]
@@ -147,7 +155,8 @@ class KeyFrameTracker:
                 close_up, proposals = wider, proposals if wider is close_up else wider.find_all(sought)
         inertia = self._inertia * resize_map(confidence, *nothing.shape)
         for track, proposal in zip(tracks, proposals, strict=True):
-            if proposal and self._is_shown(proposal.logits, target, gray) and self._is_itself(track, proposal, target):
+            comes_or_goes = beyond is not None and not (source in track.logits and beyond in track.logits)
+            if proposal and self._is_there(track, proposal.logits, target, gray, comes_or_goes):
                 logits = proposal.logits
                 if track in carried:  # a part about which SAM 2 is undecided stays as it was
                     logits = logits + inertia * carried[track].clip(*_LAST_LOGITS)
@@ -243,17 +252,22 @@ class KeyFrameTracker:
             close_up = self._close_ups[position, window] = CloseUp(self._sam, image, window, shape, self._side)
         return close_up
 
+    def _is_there(
+        self, track: Track, logits: Logits, position: int, gray: NDArray[np.uint8], comes_or_goes: bool
+    ) -> bool:
+        """Whether what SAM 2 has found is the object, and not the ground or the scenery in its place."""
+        if not self._is_shown(logits, position, gray):
+            return False
+        if comes_or_goes and not track.has_own_colors(self.frames.image(position), logits > 0):
+            return False
+        return not (track.snapshots and is_scenery(Snapshot.read(self.frames, position, logits > 0), track.snapshots))
+
     def _is_shown(self, logits: Logits, position: int, gray: NDArray[np.uint8]) -> bool:
         """Whether a frame shows some of an outline. After a fade, SAM 2 goes on drawing an object from its memory."""
         if _stands_out(logits, gray):  # which decides nearly always, in less time
             return True
         colors = self.frames.frame(position).decoded.resize((gray.shape[1], gray.shape[0]))
         return any(_stands_out(logits, np.ascontiguousarray(colors[..., channel])) for channel in range(3))
-
-    def _is_itself(self, track: Track, proposal: Proposal, position: int) -> bool:
-        """Whether a find may be the object, as far as its snapshots tell."""
-        known = track.snapshots
-        return not (known and is_scenery(Snapshot.read(self.frames, position, proposal.logits > 0), known))
 
 
 class _LazyMemory:

@@ -15,7 +15,6 @@ from isomer.objects.rules import RULES, TRACKING
 from isomer.objects.tracking.group import ObjectGroup
 from isomer.objects.tracking.outline import outline_box
 from isomer.objects.tracking.track import Track
-from isomer.runtime.networks.detector import Detect
 
 _MIN_FIT = 0.5  # of the box of a named object to a later one of the detector; below it SAM 2 has lost it
 _LARGE = 0.25  # area of a box, as a fraction of the frame, from which on its outline needs a finer close-up
@@ -35,14 +34,12 @@ class Search(NamedTuple):
     Attributes:
         choices: The detected objects of the whole video.
         has_votes: Whether the proposer runs too.
-        detect: Helps to outline what the proposer shows; None for no detector.
         is_generous: Whether a missed object is worse than a wrong one, as it is for hiding.
         point: Point on the one object of its shot; None to let the proposer choose in all shots.
     """
 
     choices: Sequence[Choice] = ()
     has_votes: bool = True
-    detect: Detect | None = None
     is_generous: bool = False
     point: ChosenPoint | None = None
 

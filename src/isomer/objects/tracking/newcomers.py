@@ -8,13 +8,14 @@ from typing import NamedTuple
 import numpy as np
 
 from isomer.masks import Mask
-from isomer.objects.geometry import subtract
+from isomer.objects.geometry import largest_region, subtract
 from isomer.objects.rules import TRACKING
 from isomer.objects.tracking.outline import find_core
 
 MIN_NEW_VOTES = 3
 """Number of votes that show a new object."""
 _MIN_PRESENCE = 0.6  # fraction of the votes since its first one that show a small new object
+_CROWD = 6  # number of separate objects beside which a region may be small
 _CLEAR = 0.7  # rank by area of the vote in which objects are outlined; the largest is often a mistake
 
 
@@ -57,7 +58,7 @@ def rank_frames(sizes: Mapping[int, float]) -> list[int]:
 def find_newcomer(shown: Mapping[int, Mask], drawn: Mapping[int, Mask], refused: Mapping[int, Mask]) -> Newcomer | None:
     """Return what votes show beside the masks of the objects and the refused regions; None if it is too small."""
     free = {n: subtract(shown[n], drawn[n] | refused.get(n, False)) for n in shown}
-    areas = [np.count_nonzero(drawn[n] | shown[n]) for n in shown]
+    areas = [_measure_objects(drawn[n] | shown[n]) for n in shown]
     total_area = sum(areas) / max(int(np.count_nonzero(areas)), 1)
     cores = {n: find_core(free[n], total_area) for n in shown}
     sizes = {n: float(np.count_nonzero(core) / max(total_area, 1)) for n, core in cores.items()}
@@ -67,5 +68,10 @@ def find_newcomer(shown: Mapping[int, Mask], drawn: Mapping[int, Mask], refused:
 
 def has_new_region(shown: Mask, drawn: Mask) -> bool:
     """Whether one vote shows enough beside the objects for another one."""
-    area = int(np.count_nonzero(shown))
+    area = _measure_objects(shown)
     return bool(np.count_nonzero(find_core(subtract(shown, drawn), area)) > TRACKING.min_area * area)
+
+
+def _measure_objects(mask: Mask) -> int:
+    """Return the area beside which a region is small. Of a crowd only some count, or each of them would be small."""
+    return min(int(np.count_nonzero(mask)), _CROWD * int(np.count_nonzero(largest_region(mask))))

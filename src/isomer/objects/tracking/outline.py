@@ -7,18 +7,15 @@ from collections.abc import Sequence
 import cv2
 import numpy as np
 
-from isomer.masks import Logits, Mask, iou, touched_regions
-from isomer.objects.detection.detected_objects import Being
+from isomer.masks import Logits, Mask, Probability, iou
 from isomer.objects.geometry import (
     Box,
     Point,
     box_around,
     coverage,
     depth_in,
-    distance_to,
     draw_box,
     largest_region,
-    measure_thickness,
     remove_thin,
     spread_points,
     subtract,
@@ -30,10 +27,6 @@ from isomer.objects.tracking.wholes import Proposals, Whole
 _FRINGE = 0.012  # fraction of the diagonal; thinner parts of a map are mostly fringes of the objects
 _SMALL_FRINGE = 0.2  # the same for small objects, as a fraction of the square root of their area
 _PLAIN = 0.96  # IoU of a mask and a map from which on they draw a region alike
-_MIN_FILL = 0.15  # fraction of its box that a person or an animal takes at least
-_MAX_TAKEN = 0.7  # fraction of one that other objects may have
-_MAX_DOUBT = 0.03  # thickness of what SAM 2 may be undecided about beside the map, as a fraction of the diagonal
-_BOX_MARGIN = 0.12  # by which the map may widen a box, as a fraction of the square root of its area
 _MAX_VOTE = 3  # logit up to which one mask counts in a mean, so that it cannot outweigh all others
 _MAP_WEIGHT = 1.0  # logit that a map adds to that mean
 _UNDECIDED = 0.9  # size of a logit below which SAM 2 is undecided
@@ -45,29 +38,13 @@ def find_core(mask: Mask, total_area: float) -> Mask:
     return largest_region(remove_thin(mask, min(_FRINGE * np.hypot(*mask.shape), _SMALL_FRINGE * total_area**0.5)))
 
 
-def select_shown(beings: Sequence[Being], free: Mask, total_area: float) -> list[Being]:
-    """Return those of `list_beings` whose box has enough of a map for a new object."""
-    boxes = (draw_box(being[0].box, free.shape) for being in beings)
-    return [
-        being
-        for being, box in zip(beings, boxes, strict=True)
-        if np.count_nonzero(box & free) > max(_MIN_FILL * np.count_nonzero(box), TRACKING.min_area * total_area)
-    ]
-
-
 def is_plain(close_up: CloseUp, region: Mask) -> bool:
     """Whether SAM 2 draws a region of a map as the map does, so that more pixels would show nothing new."""
     candidates = close_up.decode(spread_points(region, 3), box=box_around(region)) if region.any() else []
     return any(iou(candidate.mask, region) > _PLAIN for candidate in candidates)
 
 
-def outline_objects(
-    close_up: CloseUp,
-    shown: Mask,
-    free: Mask,
-    total_area: float,
-    beings: Sequence[Being] = (),
-) -> list[Logits]:
+def outline_objects(close_up: CloseUp, shown: Mask, free: Mask, total_area: float) -> list[Logits]:
     """Return the logits of the objects that explain a part of a map.
 
     Args:
@@ -75,21 +52,10 @@ def outline_objects(
         shown: Mask of the map.
         free: The part of it that no object explains yet.
         total_area: Usual area of all objects in pixels.
-        beings: Result of `select_shown`. These come first, and bring what they ride even if the map lacks it.
     """
     objects: list[Logits] = []
     min_area, taken, first = TRACKING.min_area * total_area, shown & ~free, find_core(free, total_area)
-    for being, *ridden in beings:
-        logits = outline_box(close_up, _widen(being.box, free))
-        if measure_thickness((np.abs(logits) < 1) & ~shown) > _MAX_DOUBT:
-            continue  # the box has a cushion or a chair too, and the map's own region is the better prompt
-        logits = _redraw(close_up, logits, shown)
-        if coverage(free, (logits > 0) & ~taken) > TRACKING.box_support and coverage(taken, logits > 0) < _MAX_TAKEN:
-            objects.append(np.max([logits, *(outline_box(close_up, item.box) for item in ridden)], 0))
-            free, taken = subtract(free, objects[-1] > 0), taken | (objects[-1] > 0)
-    for _ in range(TRACKING.max_objects):
-        if np.count_nonzero(region := find_core(free, total_area)) <= min_area / 2:
-            break
+    while np.count_nonzero(region := find_core(free, total_area)) > min_area / 2:
         logits = _outline_region(close_up, shown, region)
         mask = logits > 0
         if np.count_nonzero(mask & free) > max(TRACKING.min_support * np.count_nonzero(mask & ~taken), min_area / 2):
@@ -114,20 +80,19 @@ def close_doubtful_holes(logits: Logits) -> Logits:
     return np.where(is_doubtful[holes] & (holes > 0), np.float32(_UNDECIDED), logits)
 
 
-def _widen(box: Box, free: Mask) -> Box:
-    """Return a box with what the map shows just outside it: the detector often cuts off a foot or a tail."""
-    inside = draw_box(box, free.shape)
-    is_near = distance_to(inside) < _BOX_MARGIN * np.count_nonzero(inside) ** 0.5
-    return box_around(inside | touched_regions(free & is_near, free & inside))
+def drop_doubted_pieces(logits: Logits, vote: Probability) -> Logits:
+    """Return an outline without the separate pieces that both SAM 2 and a vote are less sure of than of the rest.
 
-
-def _redraw(close_up: CloseUp, logits: Logits, shown: Mask) -> Logits:
-    """Return the logits of a box's object with the help of points on it: from the box alone it may be full of holes."""
-    if not (mask := logits > 0).any():
+    A piece of the scenery would be tracked for the whole shot. A true part can still come as a thing.
+    """
+    count, pieces = cv2.connectedComponents((logits > 0).view(np.uint8))
+    if count <= 2:
         return logits
-    first, box, points = Candidate(logits, 1), box_around(mask), spread_points(mask, 8, np.clip(logits, 0, 4))
-    others = close_up.decode(points[:3], box=box) + close_up.decode(points, box=box) + close_up.decode(points)
-    return _merge_alike(first, [first, *others], shown)
+    areas = np.bincount(pieces.ravel()).clip(1)
+    largest = 1 + areas[1:].argmax()
+    mean_vote, mean_logit = (np.bincount(pieces.ravel(), values.ravel()) / areas for values in (vote, logits))
+    is_doubted = (mean_vote < RULES.same_mask * mean_vote[largest]) & (mean_logit < mean_logit[largest] / 2)
+    return np.where(is_doubted[pieces] & (pieces > 0), np.float32(-_UNDECIDED), logits)
 
 
 def _outline_region(close_up: CloseUp, shown: Mask, region: Mask) -> Logits:

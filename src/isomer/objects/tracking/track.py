@@ -6,8 +6,11 @@ from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field
 
 import numpy as np
+from numpy.typing import NDArray
 
 from isomer.masks import Logits, Mask, Probability, to_probability
+from isomer.objects.color_histogram import quantize_colors
+from isomer.objects.geometry import coverage
 from isomer.objects.tracking.snapshots import Snapshot
 from isomer.runtime.networks.sam2 import Memory
 
@@ -23,6 +26,7 @@ class Track:
         name: What the detector has called it; None for one that only votes or prompts have begun.
         holder: The object that holds, wears or rides it, if it is kept only for that.
         late_start: Position of its first key frame if it was found late: the frames before were finished without it.
+        own_colors: Whether each color is more its own than the ground's; None if that is not known.
         snapshots: Frames by which it is told from the scenery, if no votes do that.
     """
 
@@ -34,6 +38,7 @@ class Track:
     name: str | None = None
     holder: Track | None = None
     late_start: int | None = None
+    own_colors: NDArray[np.bool_] | None = None
     snapshots: list[Snapshot] = field(default_factory=list)
     _maps: dict[int, tuple[Logits, Probability]] = field(default_factory=dict, repr=False)
 
@@ -52,6 +57,10 @@ class Track:
         if position not in self._maps or self._maps[position][0] is not logits:
             self._maps[position] = logits, to_probability(logits)
         return self._maps[position][1]
+
+    def has_own_colors(self, image: NDArray[np.uint8], mask: Mask) -> bool:
+        """Whether a mask in an RGB image looks more like its first outline than like the ground around that."""
+        return self.own_colors is None or coverage(self.own_colors[quantize_colors(image, mask.shape)], mask) > 0.5
 
     def recall(self, source: int, target: int, count: int) -> list[Memory]:
         """Return up to `count` memories for finding it in a key frame: that of the source, then the nearest ones.

@@ -11,12 +11,12 @@ import numpy as np
 from isomer.flow.frame_window import FrameWindow
 from isomer.flow.warp import carry_map, resize_map
 from isomer.masks import Logits, Mask, Probability
-from isomer.objects.geometry import coverage
+from isomer.objects.geometry import coverage, measure_thickness
 from isomer.objects.rules import TRACKING
 from isomer.system.prefetch import check_stop
 
-Propose = Callable[[], Probability]
-"""Runs the proposer on one frame, and returns its probability map, float32 [h, w] of any size."""
+Propose = Callable[[bool], Probability]
+"""Runs the proposer on one frame or, given True, on its mirror image. Returns the frame's map, float32 of any size."""
 
 MIN_VOTES = 5
 """Number of votes that a short shot should get; it gets fewer if its key frames are unevenly spaced."""
@@ -50,6 +50,7 @@ class Votes:
         self._frames = frames
         self._proposers: dict[int, Propose] = {}
         self._maps: dict[int, Probability] = {}
+        self._asked_again: set[int] = set()  # key frames that `ask_mirror` has seen
         self._needless: set[int] = set()  # key frames whose vote would likely repeat the last one
 
     def __getitem__(self, position: int) -> Probability:
@@ -73,7 +74,12 @@ class Votes:
         while self.keys[0] < position:
             del self._proposers[self.keys[0]]
             self._needless.discard(self.keys[0])
+            self._asked_again.discard(self.keys[0])
             self._maps.pop(self.keys.pop(0), None)
+
+    def is_open(self, position: int) -> bool:
+        """Whether a key frame may still change. The first one may not once the frames before it are finished."""
+        return position > self.keys[0] or position == 0
 
     @property
     def positions(self) -> list[int]:
@@ -97,6 +103,14 @@ class Votes:
         for neighbor in self.keys[max(index - 1, 0) : index + 2]:
             self._vote(neighbor)
 
+    def ask_mirror(self) -> None:
+        """Average each vote that doubts more than an outline with the vote on its mirror image."""
+        for position in sorted(self._maps.keys() - self._asked_again):
+            vote = self._maps[position]
+            if measure_thickness((vote > 1 - _SURE) & (vote < _SURE)) > TRACKING.max_gap_thickness:
+                self._maps[position] = (vote + self._propose(position, is_mirrored=True)) / 2
+            self._asked_again.add(position)
+
     def average(self, position: int) -> Probability:
         """Return the map of a vote, averaged with those of the votes near it wherever the flow is reliable."""
         votes = self.positions
@@ -109,8 +123,11 @@ class Votes:
 
     def _vote(self, position: int) -> None:
         if position not in self._maps:
-            check_stop()
-            self._maps[position] = resize_map(self._proposers[position](), *self._frames.map_shape(position))
+            self._maps[position] = self._propose(position, is_mirrored=False)
+
+    def _propose(self, position: int, is_mirrored: bool) -> Probability:
+        check_stop()
+        return resize_map(self._proposers[position](is_mirrored), *self._frames.map_shape(position))
 
     def _carry(self, source: int, target: int) -> tuple[Probability, Probability]:
         """Return a vote as it lies in another key frame, and the confidence of the flow on the way."""

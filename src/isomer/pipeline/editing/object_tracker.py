@@ -55,7 +55,7 @@ class WholeObjectTracker(KeyFrameTracker):
         self.shot, self._preset = shot, replace(preset, tracking=preset.tracking or QualityPreset.tracking)
         super().__init__(sam, shot, self._preset.tracking)
         refiner = DetailRefiner(preset.detail, runtime, is_parallel=True)
-        self._filler = Filler(NetworkDetail(refiner, preset.key_detail), sam)
+        self._filler = Filler(NetworkDetail(refiner, preset.key_detail), sam, preset.is_fine)
 
     def track(self, mask: Mask, positions: range, read_stored: ReadMask | None = None) -> Iterator[TrackedFrame]:
         """Yield an object in all frames of some positions but the first.

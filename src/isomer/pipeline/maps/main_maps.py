@@ -34,12 +34,13 @@ class Voter:
         self._networks = networks
         self.is_on = True
 
-    def __call__(self, candidate: CandidateFrame) -> Probability:
-        """Return the vote of a frame, float32 [h, w]."""
+    def __call__(self, candidate: CandidateFrame, is_mirrored: bool) -> Probability:
+        """Return the vote of a frame, float32 [h, w]. The network may read its mirror image, for a second opinion."""
         if not self.is_on:
             return np.zeros((1, 1), np.float32)
-        inputs = candidate.create_input()
-        return leave_out_page(self._networks.predict(inputs), inputs.images[0])
+        inputs = candidate.create_input(is_mirrored)
+        vote = leave_out_page(self._networks.predict(inputs), inputs.images[0])
+        return np.ascontiguousarray(vote[:, ::-1]) if is_mirrored else vote
 
 
 def predict_key_frames(

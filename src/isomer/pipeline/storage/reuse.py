@@ -9,7 +9,6 @@ from contextlib import ExitStack, contextmanager, suppress
 from dataclasses import asdict
 from pathlib import Path
 
-from isomer.errors import InputError
 from isomer.media import Frame
 from isomer.media.reading.pipe import is_input_pipe
 from isomer.media.reading.sampling import SampledFrames
@@ -17,12 +16,10 @@ from isomer.options import SegmenterOptions, VideoOptions
 from isomer.pipeline.storage.inputs import fingerprint_frames, fingerprint_model, fingerprint_program
 from isomer.pipeline.storage.stored_parts import StoredWork
 from isomer.runtime.devices import Runtime, has_gpu_driver
-from isomer.runtime.download import fetch_weights
 from isomer.runtime.machine import describe_processor
 from isomer.system.cache_folder import cache_folder
 from isomer.system.files import discard, lock_file
 from isomer.system.fingerprint import fingerprint
-from isomer.weights import NETWORKS
 
 MAX_BYTES = 2_000_000_000
 """Limit of the stored work on all videos; that on the last one stays even if it alone is larger."""
@@ -40,8 +37,7 @@ def compute_key(options: VideoOptions, task: object) -> str | None:
     if not all(isinstance(value, (str, Path)) for value in (preset.model, preset.flow, options.backend)):
         return None
     settings = {name: value for name, value in options.as_dict(SegmenterOptions).items() if name not in _WITHOUT_EFFECT}
-    may_detect = preset.tracking and preset.seeks_objects
-    networks = fingerprint_model(options), may_detect and _has_detector()
+    networks = fingerprint_model(options)
     return fingerprint(settings, asdict(preset), task, networks, fingerprint_program(), _describe_hardware(options))
 
 
@@ -83,13 +79,6 @@ def _describe_hardware(options: VideoOptions) -> object:
     is_gpu_hidden = os.environ.get("CUDA_VISIBLE_DEVICES") in ("", "-1")
     may_use_gpu = options.device != "cpu" and has_gpu_driver() and not is_gpu_hidden  # in PyTorch too
     return Runtime.from_options(options).on_device(), may_use_gpu, describe_processor()
-
-
-def _has_detector() -> bool:
-    """Whether a run that can do without the detector will have it; it may have to be downloaded first."""
-    with suppress(InputError):
-        return bool((file := NETWORKS["detr"].hub) and fetch_weights(file))
-    return False
 
 
 def _prune(newest: Path) -> None:

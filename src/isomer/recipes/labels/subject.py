@@ -10,7 +10,7 @@ import numpy as np
 
 from isomer.datasets.synthetic.scene import Image
 from isomer.masks import Mask, Probability, to_probability
-from isomer.objects.detection.detected_objects import ANIMALS, RIDDEN, VEHICLES
+from isomer.objects.detection.detected_objects import ANIMALS, VEHICLES
 from isomer.objects.geometry import box_around, contact, coverage, draw_box
 from isomer.runtime.networks.dinov2 import Dinov2
 from isomer.weights import NETWORKS
@@ -25,7 +25,7 @@ _PORTABLE = {
     *("baseball glove", "tennis racket", "bottle", "wine glass", "cup", "fork", "knife", "spoon", "banana", "apple"),
     *("sandwich", "orange", "hot dog", "donut", "remote", "cell phone", "book", "scissors", "hair drier", "toothbrush"),
 }
-_MOUNTS = RIDDEN | {"cow", "elephant"}
+_MOUNTS = {"bicycle", "motorcycle", "horse", "cow", "elephant", "skateboard", "surfboard", "snowboard", "skis"}
 _MAX_MAIN, _MAX_COMPANIONS = 5, 8  # things in a picture
 
 

@@ -13,7 +13,6 @@ import cv2
 import numpy as np
 from numpy.typing import NDArray
 
-from isomer.errors import InputError, warn_about_maps
 from isomer.media.images.resize import network_size
 from isomer.options.object_names import CATEGORY_IDS
 from isomer.runtime import Runtime
@@ -84,12 +83,3 @@ def _embed_places(rows: int, columns: int) -> NDArray[np.float32]:
 
 load_detector = cache(Detector)
 """Return the network for a runtime; it is loaded once."""
-
-
-def try_detector(runtime: Runtime, loss: str) -> Detect | None:
-    """Return the network; None, with a warning on what is lost without it, if it cannot be downloaded."""
-    try:
-        return load_detector(runtime)
-    except InputError as error:
-        warn_about_maps(UserWarning(f"{loss} without the detector: {error}"))
-        return None
