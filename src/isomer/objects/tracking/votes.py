@@ -108,7 +108,7 @@ class Votes:
         for position in sorted(self._maps.keys() - self._asked_again):
             vote = self._maps[position]
             if measure_thickness((vote > 1 - _SURE) & (vote < _SURE)) > TRACKING.max_gap_thickness:
-                self._maps[position] = (vote + self._propose(position, is_mirrored=True)) / 2
+                self._maps[position] = (vote + self._propose(position, is_mirrored=True)) / np.float32(2)
             self._asked_again.add(position)
 
     def average(self, position: int) -> Probability:
