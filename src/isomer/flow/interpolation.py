@@ -6,6 +6,7 @@ Where little moves, the average of two warped maps is about as good as a map of 
 from __future__ import annotations
 
 from collections.abc import Sequence
+from functools import cached_property
 
 import cv2
 import numpy as np
@@ -17,6 +18,7 @@ from isomer.masks import WHOLE, Mask, Probability, Window, find_window
 
 _MIN_CONFIDENCE = np.float32(1e-3)
 """Confidence where there is none: then the nearer key frame decides."""
+_RELIABLE = 0.5  # confidence above which the flow has found the same thing in a key frame
 _COARSE = 4  # side in pixels of the cells in which the way of an object is found
 _SAMPLE_STEP = 8  # pixels between the places at which the flow is read to find a window
 _NEIGHBORS = np.ones((3, 3), np.uint8)
@@ -39,14 +41,12 @@ def interpolate_frame(before: Probability, after: Probability, between: Intermed
 def find_way(between: IntermediateFrame, before: Mask, after: Mask) -> Window:
     """Return the part of a frame in which objects can be, given their masks in both key frames.
 
-    That is around both masks, and wherever the flow leads into both: a shaking camera leaves the straight way.
+    That is around both masks, and wherever the flow leads into one: a shaking camera leaves the straight way.
     """
     way, sampled = before | after, np.s_[::_SAMPLE_STEP, ::_SAMPLE_STEP]
-    is_in_both = np.ones_like(way[sampled])
     for mask, link in (before, between.to_before), (after, between.to_after):
         small = np.ascontiguousarray(mask[sampled]).view(np.uint8)
-        is_in_both &= look_up(small, locate_sources(link.flow, small.shape)) > 0
-    way[sampled] |= is_in_both
+        way[sampled] |= look_up(small, locate_sources(link.flow, small.shape)) > 0
     return find_window(way, 2 * _SAMPLE_STEP)
 
 
@@ -91,13 +91,22 @@ class Interpolator:
         """Return the map of an object without its ghosts, given its maps in the key frames.
 
         The flow of a fast background leads into the object that hides it in a key frame, which smears the object over
-        it. So off the object's way from one key frame to the other, both have to show it.
+        it. So off the object's straight way from one key frame to the other, both have to show it. But that way is
+        only a guess, which a thing with a motion of its own leaves. So it does not overrule a reliable flow.
         """
-        carried = self.carry(before, after)
+        from_before, from_after = self.carry(before, after)
         masks = _shrink(before[self.window]), _shrink(after[self.window])
         way = cv2.dilate(masks[0] | masks[1] | _move_to_middle(masks, self.between.position), _NEIGHBORS)
-        is_near = cv2.resize(way, self._share.shape[::-1], interpolation=cv2.INTER_NEAREST)
-        return np.asarray(cv2.copyTo(self.blend(*carried), is_near, np.minimum(*carried)), np.float32)
+        is_on_way = cv2.resize(way, self._share.shape[::-1], interpolation=cv2.INTER_NEAREST)
+        # Of the two key frames, the one that shows more of the object has to match this frame.
+        is_reliable = np.where(from_before > from_after, *self._is_reliable)
+        in_both = np.minimum(from_before, from_after)
+        return np.asarray(cv2.copyTo(self.blend(from_before, from_after), is_on_way | is_reliable, in_both), np.float32)
+
+    @cached_property
+    def _is_reliable(self) -> list[Mask]:
+        """Where the flow to the key frame before is reliable, and where that to the one after is."""
+        return [self.crop(link.confidence) > _RELIABLE for link in (self.between.to_before, self.between.to_after)]
 
     def find_middle(self, before: Probability, after: Probability) -> Mask:
         """Return where an object is in this frame if it moves on a straight line."""

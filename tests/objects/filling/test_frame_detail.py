@@ -1,4 +1,4 @@
-"""The maps between the tracker's key frames."""
+"""The maps between key frames."""
 
 from unittest.mock import MagicMock, Mock
 
@@ -9,7 +9,7 @@ from drawn_objects import RED, ColorBackend, MovingBox, render_boxes
 from isomer import Segmenter
 from isomer.flow.correspondence import Correspondence, IntermediateFrame
 from isomer.flow.interpolation import Interpolator, find_way
-from isomer.objects.filling.filler import PreviousFrame
+from isomer.objects.filling.filler import Detail, FilledFrame, PreviousFrame, fill_frame
 from isomer.objects.filling.frame_detail import NetworkDetail
 from isomer.options import QUALITY_PRESETS
 
@@ -83,3 +83,23 @@ def test_the_window_of_an_object_has_all_that_the_whole_frame_would_show(shake):
     drawn = part.draw_object(key, key)
     assert drawn.size < key.size / 4
     np.testing.assert_allclose(part.paste(drawn), np.roll(key, shake, 0), atol=1e-3)
+
+
+@pytest.mark.parametrize("is_in_first", [True, False])
+@pytest.mark.parametrize("shift", [-40, 80], ids=["between the objects", "beyond them"])
+@pytest.mark.parametrize(("confidence", "is_kept"), [(0.9, True), (0.4, False)])
+def test_a_thing_of_one_key_frame_follows_a_reliable_flow_off_the_straight_way(is_in_first, shift, confidence, is_kept):
+    """A body stands still, and only the nearer key frame has a small thing. An unreliable flow brings only a ghost."""
+    body = np.zeros((240, 320), np.float32)
+    body[40:200, 20:80] = 1
+    with_thing = body.copy()
+    with_thing[100:116, 180:196] = 1
+    place = np.s_[100:116, 180 + shift : 196 + shift]
+    still = Correspondence(np.zeros((240, 320, 2), np.float32), np.full_like(body, confidence))
+    moved = still._replace(flow=still.flow.copy())
+    moved.flow[96:120, 176 + shift : 200 + shift, 0] = -shift
+    between, maps = IntermediateFrame(Mock(), 0.75, still, moved), (body, with_thing)
+    if is_in_first:
+        between, maps = IntermediateFrame(Mock(), 0.25, moved, still), (with_thing, body)
+    filled = fill_frame(between, *(FilledFrame(values, {}, None) for values in maps), Detail())
+    np.testing.assert_allclose(filled.united[place], 0.75 * is_kept, atol=1e-3)
