@@ -32,13 +32,14 @@ def take_medians(frames: Iterable[FrameMaps]) -> Iterator[FrameMaps]:
 
 
 @timed("smoothing")
-def _take_median(*three: FrameMaps) -> FrameMaps:
-    """Return the maps of the first of three frames. The main objects are the same with and without bystanders."""
+def _take_median(now: FrameMaps, before: FrameMaps, after: FrameMaps) -> FrameMaps:
+    """Return the maps of a frame, given its neighbors. The main objects are the same with and without bystanders."""
+    three = now, before, after
     frames = [item.frame for item in three]
     values = main_values = _filter(frames, *(item.main_values for item in three))
     if any(item.values is not item.main_values for item in three):
         values = np.maximum(_filter(frames, *(item.values for item in three)), main_values)
-    return three[0]._replace(values=values, main_values=main_values)
+    return now._replace(values=values, main_values=main_values)
 
 
 def _filter(frames: Sequence[Frame], own: Image, *others: Image) -> Image:

@@ -7,7 +7,6 @@ frame, and all earlier ones for as long as the picture stays the same: so a pers
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
-from itertools import chain
 
 import numpy as np
 from numpy.typing import NDArray
@@ -34,8 +33,12 @@ def smooth(key_frames: Iterable[tuple[KeyFrame, Probability]], weight: float) ->
     earlier: list[_Sum] = []
     for key_frame, probability, following in add_next(key_frames):
         with timed("smoothing"):
-            kept = earlier[:1] if key_frame.is_anchor else earlier
-            earlier = [_carry(total, key_frame.interval.backward) for total in kept] if key_frame.interval else []
+            if key_frame.is_anchor:
+                earlier = earlier[:1]
+            if key_frame.interval:
+                earlier = [_carry(total, key_frame.interval.backward) for total in earlier]
+            else:  # a new shot
+                earlier = []
             others = list(earlier)
             if key_frame.to_next and following is not None:
                 others.append(_carry(_to_sum(following, key_frame.to_next), key_frame.to_next))
@@ -52,17 +55,22 @@ def add_next(
 ) -> Iterator[tuple[KeyFrame, Probability, Probability | None]]:
     """Yield the key frames, with `to_next` set, each with its map and that of the next one in its shot."""
     current: tuple[KeyFrame, Probability] | None = None
-    for following in chain(key_frames, (None,)):
-        if current is not None and following and following[0].interval:
-            yield current[0]._replace(to_next=following[0].interval.forward), current[1], following[1]
-        elif current is not None:
+    for next_frame, next_map in key_frames:
+        if current and next_frame.interval:
+            yield current[0]._replace(to_next=next_frame.interval.forward), current[1], next_map
+        elif current:  # the last one of its shot
             yield *current, None
-        current = following
+        current = next_frame, next_map
+    if current:
+        yield *current, None
 
 
 def _remember(earlier: list[_Sum], latest: _Sum, is_anchor: bool) -> list[_Sum]:
+    """Return the earlier sums, faded, with the latest map. At an anchor, that begins a sum of its own."""
     faded = [PERSISTENCE * total for total in earlier]
-    return [latest, *faded] if is_anchor or not faded else [latest + faded[0], *faded[1:]]
+    if is_anchor or not faded:
+        return [latest, *faded]
+    return [latest + faded[0], *faded[1:]]
 
 
 def _to_sum(probability: Probability, link: Correspondence) -> _Sum:
