@@ -8,15 +8,18 @@ from xml.etree import ElementTree
 import cv2
 import numpy as np
 import pytest
-from drawn_objects import BLUE, RED, ColorBackend, MovingBox, render_boxes
+from drawn_objects import BLUE, RED, MovingBox, render_boxes
+from stand_ins.networks import forbid_detector, lose_detector, use_detector
+from stand_ins.tracking import outline_objects_by, track_without_motion
+from stand_ins.work import forbid_work
 
 from isomer import Segmenter, segment_video
 from isomer.cli.main import main
-from isomer.errors import ArgumentError, InputError
+from isomer.errors import ArgumentError
 from isomer.masks import iou
 from isomer.media.images.files import read_gray, read_image, write_image
 from isomer.objects.geometry import box_around
-from isomer.runtime.networks.detector import Detection, Detector, load_detector
+from isomer.runtime.networks.detector import Detection
 
 GREEN, YELLOW = (20, 190, 40), (220, 210, 10)
 MAGENTA = 200, 30, 200
@@ -36,15 +39,13 @@ def find_colors(image):
     return {color: mask for color, mask in masks.items() if mask.any()}
 
 
-@pytest.fixture(autouse=True)
-def detector(monkeypatch):
-    def detect(_, image):
-        return [Detection(box_around(mask), {NAMES[color]: 0.99}) for color, mask in find_colors(image).items()]
+def detect(image):
+    return [Detection(box_around(mask), {NAMES[color]: 0.99}) for color, mask in find_colors(image).items()]
 
-    monkeypatch.setattr(Detector, "__init__", lambda *_: None)
-    monkeypatch.setattr(Detector, "__call__", detect)
-    yield
-    load_detector.cache_clear()
+
+@pytest.fixture(autouse=True)
+def detector():
+    use_detector(detect)
 
 
 @pytest.fixture(autouse=True)
@@ -118,14 +119,14 @@ def test_a_batch_resumes_only_under_the_same_terms(color_network, capsys):
     assert "contains a batch with --commercial" in capsys.readouterr().err
 
 
-def test_commercial_use_turns_no_detector_on(color_network, monkeypatch, capsys):
-    monkeypatch.setattr(Detector, "__init__", lambda *_: pytest.fail("the detector is loaded"))
+def test_commercial_use_turns_no_detector_on(color_network, capsys):
+    forbid_detector()
     assert main(["objects", "clip", "--commercial", "--json"]) == 0
     assert [entry.get("category") for entry in json.loads(capsys.readouterr().out)["objects"]] == [None] * 4
 
 
-def test_without_names_nothing_is_detected_and_such_a_project_refuses_them(color_network, monkeypatch):
-    monkeypatch.setattr(Detector, "__init__", lambda *_: pytest.fail("the detector is loaded"))
+def test_without_names_nothing_is_detected_and_such_a_project_refuses_them(color_network):
+    forbid_detector()
     assert run("objects clip --size 64 -o clip.isomer.json") == 0
     with pytest.raises(ArgumentError, match="keep: the project has no names"):
         segment_video("clip.isomer.json", keep=["dog"])
@@ -151,9 +152,9 @@ def test_frames_in_memory_and_datasets_get_names_and_commercial_use(color_networ
 
 
 @pytest.mark.heavy
-def test_fast_runs_the_detector_less(color_network, monkeypatch):
-    calls, detect = [], Detector.__call__
-    monkeypatch.setattr(Detector, "__call__", lambda *arguments: calls.append(quality) or detect(*arguments))
+def test_fast_runs_the_detector_less(color_network):
+    calls = []
+    use_detector(lambda image: calls.append(quality) or detect(image))
     for quality in "fast", "default":
         assert run(f"segment clip --names --quality {quality} --format masks -o {quality}") == 0
     assert (calls.count("fast"), calls.count("default")) == (1, 3)
@@ -174,8 +175,8 @@ def test_a_named_thing_is_traced_back_to_where_it_comes_in_and_keeps_one_id(colo
 
 
 @pytest.mark.heavy
-def test_things_of_a_name_share_the_encoder_and_need_no_proposer(color_network, color_sam, monkeypatch):
-    monkeypatch.setattr(ColorBackend, "start", lambda *_: pytest.fail("the main network runs"))
+def test_things_of_a_name_share_the_encoder_and_need_no_proposer(color_network, color_sam):
+    forbid_work("running the main network")
     people = [MovingBox(RED, (50, 120), lambda n: (20 + n, 30)), MovingBox(YELLOW, (50, 120), lambda n: (200, 30 + n))]
     segment_boxes(people[:1], 36, keep=["person"])
     one, color_sam.encoded = color_sam.encoded, 0
@@ -184,21 +185,14 @@ def test_things_of_a_name_share_the_encoder_and_need_no_proposer(color_network, 
     assert color_sam.encoded <= one + 3  # their first outlines have close-ups of their own
 
 
-def test_somebody_whose_box_gave_only_a_part_is_completed_by_the_votes_and_listed_once(color_network, monkeypatch):
+def test_somebody_whose_box_gave_only_a_part_is_completed_by_the_votes_and_listed_once(color_network):
     arm = MovingBox(BLUE, (50, 70), lambda n: (90 + n, 70))  # in front, so the person has the same box without it
-    monkeypatch.setattr(Detector, "__call__", lambda *_: [Detection((0.25, 0.16, 0.26, 0.62), {"person": 0.99})])
-    monkeypatch.setattr(
-        "isomer.objects.tracking.voted.outline_objects", lambda _, shown, *__: [np.where(shown, 8, -8).astype("f4")]
-    )
-    monkeypatch.setattr("isomer.objects.tracking.key_tracker.KeyFrameTracker.advance", copy_masks)
+    use_detector(lambda _: [Detection((0.25, 0.16, 0.26, 0.62), {"person": 0.99})])
+    outline_objects_by(lambda _, shown: [np.where(shown, 8, -8).astype("f4")])
+    track_without_motion()
     frames, truths = segment_boxes([MovingBox(RED, (80, 120), lambda n: (80 + n, 30)), arm], 3, names=True)
     assert frames[1].names == {1: "person"}
     assert iou(frames[1].labels == 1, truths[1] > 0) > 0.9
-
-
-def copy_masks(_, tracks, source, target, *__, **___):
-    for track in tracks:
-        track.logits.setdefault(target, track.logits[source])
 
 
 @pytest.mark.heavy
@@ -209,22 +203,18 @@ def test_a_blank_frame_does_not_end_a_named_thing(color_network):
     assert iou(last.mask(), truths[-1] > 0) > 0.9
 
 
-def test_best_needs_no_detector(color_network, monkeypatch):
-    def fail(*_):
-        raise InputError("cannot be downloaded")
+def test_best_needs_no_detector(color_network):
 
-    monkeypatch.setattr(Detector, "__init__", fail)
+    lose_detector()
     assert main(["segment", "clip", "--quality", "best", "--format", "masks", "-o", "out"]) == 0
     assert worst("out", PERSON, DOG, CHAIR, BYSTANDER) > 0.9
 
 
 @pytest.mark.parametrize("command", ["clip -o out/hidden.mp4", "batch clip -o out --format composite"])
 @pytest.mark.parametrize("options", ["--keep all --background blur", "--drop 1 --background black"])
-def test_hiding_everybody_without_a_detector_writes_nothing(color_network, monkeypatch, capsys, command, options):
-    def fail(*_):
-        raise InputError("cannot be downloaded")
+def test_hiding_everybody_without_a_detector_writes_nothing(color_network, capsys, command, options):
 
-    monkeypatch.setattr(Detector, "__init__", fail)
+    lose_detector()
     assert run(f"{command} --invert {options}") == 2
     assert capsys.readouterr().err == "isomer: the search for what to hide needs the detector: cannot be downloaded\n"
     assert not list(Path().rglob("*.mp4"))

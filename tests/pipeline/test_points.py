@@ -1,11 +1,11 @@
 """A point means the thing under it in every frame, also where the stream takes two things for one."""
 
 from pathlib import Path
-from unittest.mock import patch
 
 import numpy as np
 import pytest
 from drawn_objects import BLUE, RED, ColorBackend, MovingBox, render_boxes
+from stand_ins.tracking import doubt_every_meaning
 
 import isomer
 from isomer.cli.main import main
@@ -72,9 +72,9 @@ def test_a_point_means_the_same_in_a_project_which_stays_as_it_is():
 
 def test_a_correction_has_the_quality_of_its_project(color_sam):
     run("objects clip --quality best --tracking 0 --detail 0 -o clip.isomer.json")
-    with patch.object(color_sam, "encode", wraps=color_sam.encode) as encode:
-        run("correct clip.isomer.json --remove 160,120@0")
-    assert {call.args[1] for call in encode.call_args_list} - {224} == {672}
+    color_sam.sides.clear()
+    run("correct clip.isomer.json --remove 160,120@0")
+    assert set(color_sam.sides) - {224} == {672}
 
 
 @pytest.mark.heavy
@@ -91,8 +91,8 @@ def test_frames_in_memory_and_a_dataset_take_a_point():
     assert worst(read("maps"), OWNER) > 0.9
 
 
-def test_a_click_means_the_whole_and_can_mean_a_part_or_the_pair(monkeypatch):
-    monkeypatch.setitem(vars(isomer.objects.rules.RULES), "doubt", 10)
+def test_a_click_means_the_whole_and_can_mean_a_part_or_the_pair():
+    doubt_every_meaning()
     with isomer.Session(IMAGES) as session:
         meanings = session.list_meanings(0, 0.3, 0.25)
         areas = [round(mask.mean() / (TRUTH[0] == OWNER).mean(), 1) for mask in meanings]

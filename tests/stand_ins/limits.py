@@ -13,6 +13,8 @@ _CONSTANTS = {
     "corrections_per_job": "isomer.serve.jobs.CORRECTIONS",
     "frames_read_at_once": "isomer.flow.shot._BLOCK",
     "frames_between_restarts": "isomer.objects.tracking.tracked_frames.RESTART_INTERVAL",
+    "motion_between_key_frames": "isomer.flow.key_frames.MAX_MOTION",
+    "outline_rounds": "isomer.objects.tracking.voted._ROUNDS",
     "frames_that_place_a_title": "isomer.media.writing.title_pass._MAX_SAMPLES",
     "edge_color_cells": "isomer.media.drawing.foreground._CELLS",
     "loose_hair_fraction": "isomer.pipeline.edges.edge_refiner._MIN_LOOSE",

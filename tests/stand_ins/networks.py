@@ -87,10 +87,10 @@ def record_graph_inputs(name: str) -> list[dict[str, np.ndarray]]:
     return calls
 
 
-def use_idle_detail_network() -> list[None]:
-    """Let the detail network change nothing; return a list that gets an item for each run."""
+def use_detail_network(refine: Callable[[np.ndarray], np.ndarray]) -> list[None]:
+    """Let a function of the rough map add the detail; return a list that gets an item for each run."""
     name = "isomer.objects.filling.detail.DetailRefiner.__call__"
-    replace(name, lambda _, image, rough, *__: rough)
+    replace(name, lambda _, image, rough, *__: refine(rough))
     return record(name)
 
 
@@ -125,6 +125,17 @@ def keep_maps_unrounded() -> None:
     """Let segmenters yield their maps without rounding to 8 bits."""
     replace_in_place("isomer.pipeline.maps.interpolated_frames.probability_to_uint8", lambda values: values)
     replace_in_place("isomer.pipeline.edges.edge_refiner.probability_from_uint8", lambda values: values)
+
+
+def fade_edges_in(window: tuple[slice, slice]) -> None:
+    """Let the network of the edges lose two thirds of the alpha in a window."""
+
+    def estimate_and_fade(estimate: Callable[..., Any], *arguments: object) -> object:
+        alpha, is_far = estimate(*arguments)
+        alpha[window] //= 3
+        return alpha, is_far
+
+    wrap("isomer.pipeline.edges.edge_refiner.EdgeRefiner._estimate", estimate_and_fade)
 
 
 def keep_edge_colors() -> None:

@@ -4,6 +4,7 @@ import numpy as np
 import onnx
 import pytest
 from drawn_objects import BLUE, RED, MovingBox, render_boxes
+from stand_ins.networks import use_graph
 
 from isomer.flow.shot import Shot
 from isomer.objects.detection.detected_objects import DetectedObject, Sighting, link_sightings
@@ -60,7 +61,7 @@ def test_an_unknown_name_gets_the_nearest(text, name):
         parse_selector(text)
 
 
-def test_the_detector_returns_names_and_boxes_inside_the_image(monkeypatch):
+def test_the_detector_returns_names_and_boxes_inside_the_image():
     def run(inputs):
         assert inputs["pixels"].shape == (1, 3, 352, 640)
         assert inputs["places"].shape == (11 * 20, 256)
@@ -68,7 +69,7 @@ def test_the_detector_returns_names_and_boxes_inside_the_image(monkeypatch):
         logits[0, 91] = logits[1, 18] = 20  # nothing, and a dog
         return [logits, np.float32([[0.5, 0.5, 1, 1], [0.1, 0.5, 0.4, 0.2]])]
 
-    monkeypatch.setattr("isomer.runtime.networks.detector.load_network", lambda *_: run)
+    use_graph("detr", run)
     (detection,) = Detector()(np.zeros((90, 160, 3), np.uint8))
     assert (detection.name, detection.box) == ("dog", pytest.approx((0, 0.4, 0.3, 0.2)))
 

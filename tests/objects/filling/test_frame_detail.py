@@ -5,6 +5,8 @@ from unittest.mock import MagicMock, Mock
 import numpy as np
 import pytest
 from drawn_objects import RED, ColorBackend, MovingBox, render_boxes
+from stand_ins.networks import use_detail_network
+from stand_ins.tracking import keep_tracked_maps_narrow
 
 from isomer import Segmenter
 from isomer.flow.correspondence import Correspondence, IntermediateFrame
@@ -61,12 +63,12 @@ def test_a_frame_with_a_small_close_up_is_all_detail(is_on, expected):
     np.testing.assert_allclose(NetworkDetail(refiner, 0).draw_small(interpolator, rough, rough, rough), expected)
 
 
-def test_the_stream_blends_detail_into_the_frames_of_the_tracker(color_sam, monkeypatch):
+def test_the_stream_blends_detail_into_the_frames_of_the_tracker(color_sam):
     """The stand-in for detail erases all, so the box keeps what the weight of the quality leaves."""
-    monkeypatch.setattr("isomer.objects.tracking.tracked_intervals.widen_map", lambda united, hair: united)
+    keep_tracked_maps_narrow()
+    use_detail_network(lambda rough: 0 * rough)
     frames = [frame for frame, _ in render_boxes([MovingBox(RED, (70, 90), lambda n: (40 + n, 50))], 3)]
-    segmenter = Segmenter(backend=ColorBackend(), quality="best", tracking=448, detail=0, size=128)
-    segmenter._stream._networks.detail = Mock(side_effect=lambda _, rough, *__: 0 * rough)
+    segmenter = Segmenter(backend=ColorBackend(), quality="best", tracking=448, size=128)
     weight = QUALITY_PRESETS["best"].key_detail
     assert weight > 0
     first, *_ = segmenter._stream.draw_maps(frames)

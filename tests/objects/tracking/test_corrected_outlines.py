@@ -4,10 +4,11 @@ import cv2
 import numpy as np
 import pytest
 from drawn_objects import BLUE, RED, ColorBackend, MovingBox, render_boxes
+from stand_ins.limits import set_limits
+from stand_ins.tracking import outline_objects_by
 
 from isomer import Segmenter
 from isomer.masks import iou
-from isomer.objects.tracking import voted
 from isomer.objects.tracking.named import Search
 from isomer.pipeline.map_task import MapTask
 from isomer.runtime.networks.sam2 import MASK_SIDE, Memory
@@ -39,13 +40,13 @@ def sam(color_sam):
     return color_sam
 
 
-def keeps_thing(monkeypatch, vote_for_blue, *, is_outlined, length=50, is_generous=False):
+def keeps_thing(vote_for_blue, *, is_outlined, length=50, is_generous=False):
     """Return for each frame whether its mask has the thing."""
 
     def outline(close_up, *_):
         return [close_up.decode([(0.45, 0.5)])[3 if is_outlined else 0].logits * 20]
 
-    monkeypatch.setattr(voted, "outline_objects", outline)
+    outline_objects_by(outline)
     body = MovingBox(RED, (130, 140), lambda n: (50 + n // 2, 20))
     frames, truths = zip(
         *render_boxes([body, MovingBox(BLUE, (22, 22), lambda n: (180 + n // 2, 80))], length), strict=True
@@ -58,8 +59,8 @@ def keeps_thing(monkeypatch, vote_for_blue, *, is_outlined, length=50, is_genero
 
 
 @pytest.mark.parametrize("is_outlined", [False, True])
-def test_clear_votes_correct_a_first_outline_in_all_frames(monkeypatch, is_outlined):
-    assert set(keeps_thing(monkeypatch, lambda _: not is_outlined, is_outlined=is_outlined)) == {not is_outlined}
+def test_clear_votes_correct_a_first_outline_in_all_frames(is_outlined):
+    assert set(keeps_thing(lambda _: not is_outlined, is_outlined=is_outlined)) == {not is_outlined}
 
 
 @pytest.mark.heavy
@@ -67,8 +68,8 @@ def test_clear_votes_correct_a_first_outline_in_all_frames(monkeypatch, is_outli
     ("vote", "is_outlined"),
     [(lambda _: 0.6, False), (lambda _: 0.3, True), (lambda n: n == 2, False), (lambda n: n != 2, True)],
 )
-def test_unsure_or_single_votes_change_nothing(monkeypatch, vote, is_outlined):
-    assert set(keeps_thing(monkeypatch, vote, is_outlined=is_outlined)) == {is_outlined}
+def test_unsure_or_single_votes_change_nothing(vote, is_outlined):
+    assert set(keeps_thing(vote, is_outlined=is_outlined)) == {is_outlined}
 
 
 @pytest.mark.heavy
@@ -87,26 +88,26 @@ def test_beside_another_object_one_at_rest_needs_certain_votes(vote, left, speed
 
 
 @pytest.mark.heavy
-def test_a_later_correction_happens_once_and_lasts(monkeypatch):
-    kept = keeps_thing(monkeypatch, lambda number: number > 5, is_outlined=False, length=160)
+def test_a_later_correction_happens_once_and_lasts():
+    kept = keeps_thing(lambda number: number > 5, is_outlined=False, length=160)
     assert (kept[0], kept[-1]) == (False, True)
     assert kept == sorted(kept)
 
 
-def test_nothing_is_taken_from_somebody_who_is_to_be_hidden(monkeypatch):
-    assert all(keeps_thing(monkeypatch, lambda _: 0, is_outlined=True, is_generous=True))
+def test_nothing_is_taken_from_somebody_who_is_to_be_hidden():
+    assert all(keeps_thing(lambda _: 0, is_outlined=True, is_generous=True))
 
 
 @pytest.mark.parametrize("wrong", [0, 1])
-def test_of_two_first_outlines_the_one_that_fits_all_votes_is_taken(monkeypatch, wrong):
+def test_of_two_first_outlines_the_one_that_fits_all_votes_is_taken(wrong):
     def outline(close_up, *_):
         """In one of two frames, take the ground for the object."""
         calls.append(close_up)
         return [close_up.decode([(0.85, 0.5) if len(calls) - 1 == wrong else (0.35, 0.5)])[0].logits * 20]
 
     calls = []
-    monkeypatch.setattr(voted, "outline_objects", outline)
-    monkeypatch.setattr(voted, "_ROUNDS", 1)
+    outline_objects_by(outline)
+    set_limits(outline_rounds=1)
     frames, truths = zip(*render_boxes([MovingBox(RED, (130, 140), lambda n: (50 + n, 20))], 20), strict=True)
     segmenter = Segmenter(backend=ColorBackend(), tracking=448, detail=0, edges="map")
     for frame, truth in zip(segmenter([frame.image for frame in frames]), truths, strict=True):

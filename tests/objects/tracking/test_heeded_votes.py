@@ -1,7 +1,5 @@
 """A vote decides where the tracker is unsure."""
 
-from unittest.mock import patch
-
 import numpy as np
 import pytest
 from drawn_objects import BLUE, ColorBackend, MovingBox, render_boxes
@@ -46,8 +44,8 @@ def test_a_foot_that_the_tracker_just_misses_comes_back(color_sam):
         return answers
 
     segmenter = Segmenter(backend=ColorBackend(), tracking=448, detail=0, edges="map", smoothing=0)
-    with patch.object(color_sam, "decode_batch", miss_the_foot):
-        masks = [frame.mask() for frame in segmenter([frame.image for frame in frames])]
+    color_sam.decode_batch = miss_the_foot
+    masks = [frame.mask() for frame in segmenter([frame.image for frame in frames])]
     kept = [mask[145:155][truth[145:155] > 0].mean() for mask, truth in zip(masks, truths, strict=True)]
     assert np.mean(kept[:48]) > 0.5, "the frames of the first choice"
     assert np.mean(kept[72:108]) > 0.5

@@ -2,11 +2,11 @@
 
 import json
 from dataclasses import replace
-from unittest.mock import patch
 
 import numpy as np
 import pytest
 from drawn_objects import BLUE, RED, ColorBackend, MovingBox, render_boxes
+from stand_ins.tracking import find_no_cuts, outline_objects_by
 
 from isomer import Segmenter
 from isomer.masks import iou, touched_regions
@@ -137,11 +137,9 @@ def test_after_an_armchair_a_second_piece_is_cut_only_if_the_votes_deny_most_of_
     def repeat_first_outline(features, references, *recent):
         return attend(features, references)._replace(coarse=references[0].cells)
 
-    with (
-        patch.object(color_sam, "attend", repeat_first_outline),
-        patch("isomer.objects.tracking.voted.outline_objects", return_value=[np.float32(np.where(truths[0], 8, -8))]),
-    ):
-        frames = segment(images, Denying())
+    color_sam.attend = repeat_first_outline
+    outline_objects_by(lambda *_: [np.float32(np.where(truths[0], 8, -8))])
+    frames = segment(images, Denying())
     kept = [measure_kept(frames, truths, n).mean() > 0.5 for n in (1, 2, 3)]
     assert kept == [True, False, not is_cut]
 
@@ -227,16 +225,16 @@ def test_a_thing_that_is_put_down_ends(color_sam):
 def test_somebody_who_only_sweeps_past_the_lens_is_left_out(color_sam, height, is_kept):
     passer = MovingBox(BLUE, (90, height), lambda n: (6 * (n - 75), 0))
     images, truths = render([MovingBox(RED, (60, 60), lambda n: (250 + n % 2, 125)), passer], 104)
-    with patch("isomer.flow.cuts._shows_the_same", lambda *_: True):
-        assert (measure_kept(segment(images, ColorBackend()), truths, 2).mean() > 0.5) == is_kept
+    find_no_cuts()
+    assert (measure_kept(segment(images, ColorBackend()), truths, 2).mean() > 0.5) == is_kept
 
 
 @pytest.mark.heavy
 def test_a_guest_who_is_suddenly_there_and_sits_still_is_kept(color_sam):
     guest = MovingBox(BLUE, (60, 80), lambda n: (220, 60) if n >= 70 else None)
     images, truths = render([MovingBox(RED, (70, 90), lambda n: (40 + n % 2, 50)), guest], 170)
-    with patch("isomer.flow.cuts._shows_the_same", lambda *_: True):
-        frames = segment(images, ColorBackend())
+    find_no_cuts()
+    frames = segment(images, ColorBackend())
     assert measure_kept(frames, truths, 2)[4:].min() > 0.8
     assert not any(frame.mask()[:, 200:].any() for frame in frames[:60])
 
@@ -271,11 +269,9 @@ def test_an_object_that_has_faded_out_is_gone_although_sam_remembers_it(color_sa
         found = attend(features, references, *recent)
         return found if found.coarse.any() else found._replace(coarse=(recent or references)[0].cells)
 
-    with (
-        patch.object(color_sam, "attend", draw_from_memory),
-        patch("isomer.flow.cuts._shows_the_same", return_value=True),
-    ):
-        frames = segment(images, ColorBackend())
+    color_sam.attend = draw_from_memory
+    find_no_cuts()
+    frames = segment(images, ColorBackend())
     assert frames[50].mask().sum() > 5000
     assert not any(frame.mask().any() for frame in frames[100:])
 
@@ -290,6 +286,6 @@ def test_an_object_that_differs_only_in_its_color_has_not_faded(color_sam):
 @pytest.mark.heavy
 def test_a_candidate_whose_jumps_need_further_votes_is_judged_by_those_that_proposed_it(color_sam):
     images, truths = render([MovingBox(RED, (50, 60), lambda n: (20 + 200 * (n // 4 % 2), 60 + n % 2))], 60)
-    with patch("isomer.flow.cuts._shows_the_same", lambda *_: True):
-        frames = segment(images, ColorBackend(), key_interval=4)
+    find_no_cuts()
+    frames = segment(images, ColorBackend(), key_interval=4)
     assert measure_kept(frames, truths, 1)[:12:4].min() > 0.8

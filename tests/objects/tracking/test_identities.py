@@ -8,6 +8,8 @@ import cv2
 import numpy as np
 import pytest
 from drawn_objects import BLUE, RED, ColorBackend
+from stand_ins.networks import use_detector
+from stand_ins.tracking import compare_objects_by
 
 from isomer import Segmenter, open_frames, segment_video
 from isomer.objects.likeness import CERTAIN, LIKELY, ObjectView, load_describer
@@ -33,13 +35,13 @@ def arrive(level):
 
 
 @pytest.fixture
-def identities(monkeypatch):
+def identities():
     """Two views are the less alike, by a hundredth per level, the more their gray differs."""
 
-    def compare(view, other):
-        return 1 - abs(int(view._squares[0].max((0, 1))[0]) - int(other._squares[0].max((0, 1))[0])) / 100
+    def compare(square, other):
+        return 1 - abs(int(square.max((0, 1))[0]) - int(other.max((0, 1))[0])) / 100
 
-    monkeypatch.setattr(ObjectView, "compare", compare)
+    compare_objects_by(compare)
     identities = Identities(describe=None)
     assert identities.recognize([arrive(100), arrive(200)]) == [1, 2]
     return identities
@@ -89,11 +91,11 @@ def shots(tmp_path):
 
 
 @pytest.fixture
-def red_is_likely(monkeypatch):
-    def compare(view, other):
-        return (LIKELY + CERTAIN) / 2 if min(v._squares[0][112, 112, 0] for v in (view, other)) > 100 else 0
+def red_is_likely():
+    def compare(square, other):
+        return (LIKELY + CERTAIN) / 2 if min(square[112, 112, 0], other[112, 112, 0]) > 100 else 0
 
-    monkeypatch.setattr(ObjectView, "compare", compare)
+    compare_objects_by(compare)
 
 
 @pytest.mark.heavy
@@ -105,11 +107,8 @@ def test_keeping_takes_the_guess_and_names_the_shot_without_the_object(color_sam
     assert [int(frame.labels.max()) for frame in frames] == [1] * 8 + [0] * 4
 
 
-def test_hiding_covers_the_guess_names_its_shot_and_ends_at_a_cut(
-    color_sam, red_is_likely, shots, tmp_path, monkeypatch
-):
-    for module in "storage.store", "choosing":
-        monkeypatch.setattr(f"isomer.pipeline.{module}.load_detector", lambda _: lambda image: [])
+def test_hiding_covers_the_guess_names_its_shot_and_ends_at_a_cut(color_sam, red_is_likely, shots, tmp_path):
+    use_detector(lambda image: [])
     options = {"backend": ColorBackend(), "tracking": 448, "detail": 0, "invert": True, "background": "pixelate"}
     with warnings.catch_warnings(record=True) as caught:
         warnings.simplefilter("always")

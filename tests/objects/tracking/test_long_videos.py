@@ -4,9 +4,9 @@ from itertools import product
 
 import numpy as np
 import pytest
+from stand_ins.tracking import compare_objects_by, limit_object_ids
 
 from isomer.media import Frame
-from isomer.objects.likeness import ObjectView
 from isomer.objects.regions.video_tracker import VideoTracker
 
 COLORS = [(200, 30, 30), (30, 30, 200), (30, 200, 30), (220, 220, 40)]
@@ -21,13 +21,13 @@ def track_shots(shots):
         return np.array(list(tracker.objects(images.__getitem__).labels))
 
 
-def compare_centers(view, other):
-    return float(np.array_equal(view._squares[0][112, 112], other._squares[0][112, 112]))
+def compare_centers(square, other):
+    return float(np.array_equal(square[112, 112], other[112, 112]))
 
 
 @pytest.mark.heavy
-def test_objects_keep_their_ids_through_a_thousand_shots(monkeypatch):
-    monkeypatch.setattr(ObjectView, "compare", compare_centers)
+def test_objects_keep_their_ids_through_a_thousand_shots():
+    compare_objects_by(compare_centers)
     single, twins = np.zeros((2, 24, 64), np.float32)
     single[4:14, 4:14] = twins[4:12, 4:12] = twins[4:12, 54:61] = 1
     labels = track_shots([*((color, single) for color in COLORS * 250), (COLORS[0], twins)])
@@ -35,8 +35,8 @@ def test_objects_keep_their_ids_through_a_thousand_shots(monkeypatch):
     assert labels[-1, 8, [8, 57]].tolist() == [1, 5]
 
 
-def test_objects_that_share_an_id_give_a_warning(monkeypatch):
-    monkeypatch.setattr("isomer.objects.tracking.identities.MAX_ID", 15)
+def test_objects_that_share_an_id_give_a_warning():
+    limit_object_ids(15)
     crowd = np.zeros((256, 256), np.float32)
     for row, column in product(range(0, 60, 20), repeat=2):
         crowd[row : row + 11, column : column + 11] = 1

@@ -1,17 +1,24 @@
 """The stage that chooses objects once and then tracks them, with stand-ins that know boxes by their colors."""
 
 from itertools import count
-from unittest.mock import Mock, patch
+from unittest.mock import Mock
 
 import numpy as np
 import pytest
 from drawn_objects import BLUE, RED, ColorBackend, MovingBox, render_boxes
+from stand_ins import temporarily
+from stand_ins.limits import set_limits
+from stand_ins.machines import pretend_cores
+from stand_ins.tracking import (
+    change_tracked_proposals,
+    count_key_frames_by_shot,
+    distrust_small_close_ups,
+    find_no_cuts,
+)
 
 from isomer import Segmenter
 from isomer.flow import DISFlow
 from isomer.masks import iou
-from isomer.objects.tracking.close_up import CloseUp
-from isomer.objects.tracking.key_tracker import KeyFrameTracker
 from isomer.objects.tracking.named import ChosenPoint, Search
 from isomer.objects.tracking.tracked_frames import MAX_DELAY
 from isomer.pipeline.map_task import MapTask
@@ -170,8 +177,8 @@ def test_something_that_looks_like_a_newcomer_does_not_show_before_they_come(col
 
     walker = MovingBox(RED, (60, 80), lambda n: (320 - 6 * (n - 19), 60) if n >= 20 else None)
     images, truths = render([MovingBox(RED, (60, 60), lambda n: (15, 100) if n < 20 else None), walker], 46)
-    with patch("isomer.flow.cuts._shows_the_same", lambda *_: True):
-        frames = list(create_segmenter(ErringBackend(hide_the_left))(images))
+    find_no_cuts()
+    frames = list(create_segmenter(ErringBackend(hide_the_left))(images))
     assert not any(frame.mask()[:, :100].any() for frame in frames)
     assert worst(frames[28:], truths[28:], 2) > 0.8
 
@@ -198,8 +205,8 @@ def test_an_object_stays_in_its_own_frames_if_the_tracker_later_goes_over_to_ano
         MovingBox(BLUE, (50, 40), lambda n: (250, 140 + n % 2)),
     ]
     images, truths = render(boxes, 120)
-    with patch("isomer.flow.cuts._shows_the_same", lambda *_: True):
-        frames = list(create_segmenter(ErringBackend(hide_the_top))(images))
+    find_no_cuts()
+    frames = list(create_segmenter(ErringBackend(hide_the_top))(images))
     assert worst(frames[:49], truths[:49], 1, 3) > 0.8
     assert worst(frames[-10:], truths[-10:], 3) > 0.8
 
@@ -211,26 +218,23 @@ def test_late_fast_motion_gets_key_frames_and_calm_motion_few(color_sam):
 
     images, truths = render([MovingBox(RED, (70, 80), move)], 170)
     noisy = [image + np.uint8(n % 2 * 4) for n, image in enumerate(images)]  # or frames would count as repeated
-    with patch.object(color_sam, "memorize", wraps=color_sam.memorize) as memorize:
-        assert worst(create_segmenter()(noisy), truths, 1) > 0.8
-    assert memorize.call_count < 170 / 12 + 16
+    assert worst(create_segmenter()(noisy), truths, 1) > 0.8
+    assert color_sam.memorized < 170 / 12 + 16
 
 
 def test_frames_wait_for_a_bounded_time(color_sam):
     images, read = render([MovingBox(RED, (70, 80), lambda n: (40 + n, 60))], 150)[0], count()
     source = (image for image, _ in zip(images, read, strict=False))
-    with patch("isomer.pipeline.stream.prefetch", lambda items, _: (item for item in items)):
-        for frame in create_segmenter(ahead=0)(source):
-            if frame.index == 60:
-                assert next(read) <= 60 + MAX_DELAY + 10  # the flow and the cuts read a few more
+    for frame in create_segmenter(ahead=0)(source):
+        if frame.index == 60:
+            assert next(read) <= 60 + MAX_DELAY + 10  # the flow and the cuts read a few more
 
 
 @pytest.mark.heavy
 def test_the_time_of_a_video_that_the_flow_cannot_follow_is_bounded(color_sam):
     images, _ = render([MovingBox(RED, (70, 80), lambda n: (20 + 97 * n % 200, 20 + 53 * n % 80))], 150)
-    with patch.object(color_sam, "memorize", wraps=color_sam.memorize) as memorize:
-        list(create_segmenter()(images))
-    assert memorize.call_count < 150 / 2
+    list(create_segmenter()(images))
+    assert color_sam.memorized < 150 / 2
 
 
 @pytest.mark.parametrize("length", [6, 40])
@@ -272,33 +276,22 @@ def test_an_arm_that_reaches_back_in_is_found_by_its_last_sighting(color_sam):
         return (100 + 8 * n, 50) if n < 40 else (290, 50) if n < 52 else None
 
     images, truths = render([MovingBox(RED, (80, 100), walk)], 70)
-    with patch.object(color_sam, "attend", need_a_recent_memory_for_a_part):
-        frames = list(create_segmenter(key_interval=6)(images))
+    color_sam.attend = need_a_recent_memory_for_a_part
+    frames = list(create_segmenter(key_interval=6)(images))
     assert worst(frames[42:49], truths[42:49], 1) > 0.8
 
 
 @pytest.mark.heavy
 @pytest.mark.parametrize(("smoothing", "is_steady"), [(1, True), (0, False)])
 def test_a_part_is_there_before_sam_has_made_up_its_mind(color_sam, smoothing, is_steady):
-    find_all, advance = CloseUp.find_all, KeyFrameTracker.advance
-    targets = []
 
-    def note_target(self, tracks, source, target, *args, **options):
-        targets.append(target)
-        advance(self, tracks, source, target, *args, **options)
-
-    def doubt_the_legs_for_a_while(self, objects):
-        [proposal] = find_all(self, objects)
-        if 66 <= targets[-1] <= 78:
+    def doubt_the_legs_for_a_while(position, proposal):
+        if 66 <= position <= 78:
             proposal.logits[120:] = np.minimum(proposal.logits[120:], -2.5)
-        return [proposal]
 
     images, truths = render([MovingBox(RED, (70, 110), lambda n: (40 + n, 50))], 110)
-    with (
-        patch.object(KeyFrameTracker, "advance", note_target),
-        patch.object(CloseUp, "find_all", doubt_the_legs_for_a_while),
-    ):
-        frames = list(create_segmenter(key_interval=6, smoothing=smoothing)(images))
+    change_tracked_proposals(doubt_the_legs_for_a_while)
+    frames = list(create_segmenter(key_interval=6, smoothing=smoothing)(images))
     assert (worst(frames, truths, 1) > 0.9) == is_steady
 
 
@@ -308,20 +301,20 @@ def test_who_leaves_after_fast_motion_gets_key_frames_although_that_has_used_up_
         return (20 + 97 * n % 200, 20 + 53 * n % 80) if n < 96 else (100 + n % 2, 50) if n < 130 else None
 
     images, truths = render([MovingBox(RED, (70, 80), jump)], 150)
-    with patch("isomer.flow.cuts._shows_the_same", lambda *_: True):
-        frames = list(create_segmenter()(images))
+    find_no_cuts()
+    frames = list(create_segmenter()(images))
     assert worst(frames[120:], truths[120:], 1) > 0.9
 
 
 @pytest.mark.heavy
-def test_the_maps_do_not_depend_on_the_number_of_workers(color_sam, monkeypatch):
+def test_the_maps_do_not_depend_on_the_number_of_workers(color_sam):
     boxes = [
         MovingBox(RED, (70, 80), lambda n: (20 + 12 * abs(n % 20 - 10), 20)),
         MovingBox(BLUE, (60, 60), lambda n: (250 - n, 120)),
     ]
     images, results = render(boxes, 80)[0], []
     for workers in 1, 4:
-        monkeypatch.setattr("isomer.pipeline.stream.count_workers", lambda workers=workers: workers)
+        pretend_cores(workers)
         maps = create_segmenter()._stream.draw_maps(images, MapTask(has_objects=True))
         results.append([(item.frame.index, item.values.tobytes(), item.owners.tobytes()) for item in maps])
     assert results[0] == results[1]
@@ -329,20 +322,10 @@ def test_the_maps_do_not_depend_on_the_number_of_workers(color_sam, monkeypatch)
 
 
 @pytest.mark.heavy
-def test_cuts_do_not_refill_the_time_for_further_key_frames(color_sam, monkeypatch):
+def test_cuts_do_not_refill_the_time_for_further_key_frames(color_sam):
     shot = render([MovingBox(RED, (70, 80), lambda n: (20 + 97 * n % 200, 20 + 53 * n % 80))], 24)[0]
-    begin, advance, counts = KeyFrameTracker.begin, KeyFrameTracker.advance, []
+    counts = count_key_frames_by_shot()
 
-    def count_shot(self, *arguments):
-        counts.append(0)
-        return begin(self, *arguments)
-
-    def count_key_frame(self, tracks, *arguments, **options):
-        counts[-1:] = [count + bool(tracks) for count in counts[-1:]]
-        advance(self, tracks, *arguments, **options)
-
-    monkeypatch.setattr(KeyFrameTracker, "begin", count_shot)
-    monkeypatch.setattr(KeyFrameTracker, "advance", count_key_frame)
     list(create_segmenter()([*shot, np.zeros_like(shot[0])] * 3))
     assert len(counts) == 3
     assert counts[2] <= 0.6 * counts[0]
@@ -351,7 +334,8 @@ def test_cuts_do_not_refill_the_time_for_further_key_frames(color_sam, monkeypat
 @pytest.mark.heavy
 def test_a_small_close_up_stands_in_for_every_second_calm_key_frame_of_a_long_shot(color_sam):
     images, truths = render([MovingBox(RED, (70, 80), lambda n: (40 + n // 16, 60))], 720)
-    with patch.object(KeyFrameTracker, "confirm", return_value=False):
+    with temporarily():
+        distrust_small_close_ups()
         list(create_segmenter()(images))
     all_keys, color_sam.encoded = color_sam.encoded, 0
     assert worst(create_segmenter()(images), truths, 1) > 0.9
@@ -362,8 +346,8 @@ def test_a_small_close_up_stands_in_for_every_second_calm_key_frame_of_a_long_sh
 def test_a_short_fast_shot_gets_more_votes_than_its_sparse_key_frames(color_sam, length):
     images, truths = render([MovingBox(RED, (70, 80), lambda n: (20 + 10 * n, 20 + 25 * (n % 2)))], length)
     backend = ErringBackend()
-    with patch("isomer.flow.key_frames.MAX_MOTION", 0):  # every frame may be a key frame
-        assert worst(create_segmenter(backend)(images), truths, 1) > 0.8
+    set_limits(motion_between_key_frames=0)  # every frame may be a key frame
+    assert worst(create_segmenter(backend)(images), truths, 1) > 0.8
     assert 4 <= backend.calls <= 5
 
 

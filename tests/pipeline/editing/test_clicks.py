@@ -4,7 +4,6 @@ import numpy as np
 import pytest
 from drawn_objects import BLUE, HEIGHT, RED, WIDTH, MovingBox, render_boxes
 from flawed_results import store_labels
-from stand_ins.color_sam import ColorSam
 
 from isomer import Session
 from isomer.cli.main import main
@@ -119,13 +118,13 @@ def test_a_click_to_add_takes_nothing_away_from_an_uncertain_object():
 
 
 @pytest.mark.parametrize("logit", [1.5, 8])
-def test_a_click_on_a_foot_does_not_take_the_bush_beside_it(monkeypatch, logit):
-    def with_the_bush(self, features, points=(), decode=ColorSam.decode):
-        *others, touching = decode(self, features, points)
+def test_a_click_on_a_foot_does_not_take_the_bush_beside_it(color_sam, logit):
+    def with_the_bush(features, points=(), decode=color_sam.decode):
+        *others, touching = decode(features, points)
         logits = np.where(features.fine == features.fine[features.fine > 0][-1], logit, 8)  # the foot is lowest
         return [*others, touching._replace(logits=np.where(touching.logits > 0, logits, -8).astype(np.float32))]
 
-    monkeypatch.setattr(ColorSam, "decode", with_the_bush)
+    color_sam.decode = with_the_bush
     body, foot = during(range(COUNT), RED, (60, 120), (60, 20)), during(range(COUNT), BLUE, (26, 26), (94, 140))
     session, truth = open_session([body, foot, during(range(COUNT), GREEN, (150, 100), (120, 55))], [1, 0, 0])
     session.click(0, 105, 155)
@@ -134,12 +133,12 @@ def test_a_click_on_a_foot_does_not_take_the_bush_beside_it(monkeypatch, logit):
     assert mask[truth[0] == 3].mean() < 0.05
 
 
-def test_a_first_click_does_not_take_a_poor_mask_of_the_whole_frame(monkeypatch):
-    def with_the_frame(self, features, points=(), decode=ColorSam.decode):
-        *others, last = decode(self, features, points)
+def test_a_first_click_does_not_take_a_poor_mask_of_the_whole_frame(color_sam):
+    def with_the_frame(features, points=(), decode=color_sam.decode):
+        *others, last = decode(features, points)
         return [*others, last._replace(logits=np.full_like(last.logits, 2), quality=0.1)]
 
-    monkeypatch.setattr(ColorSam, "decode", with_the_frame)
+    color_sam.decode = with_the_frame
     session, truth = open_session([during(range(COUNT), RED, (30, 30), (140, 80))], [0])
     assert iou(session.click(0, 155, 95), truth[0] == 1) > 0.8
 

@@ -5,15 +5,13 @@ import numpy as np
 import pytest
 from drawn_objects import BLUE, HEIGHT, RED, WIDTH, MovingBox, render_boxes
 from flawed_results import ON_PAW, ON_SHADOW, PAW, TRUTH, open_flawed_session, store_labels
-from stand_ins.color_sam import ColorSam
+from stand_ins.networks import fade_edges_in
+from stand_ins.tracking import find_stroke_at, let_colors_tell_nothing
 
 from isomer import Session
 from isomer.masks import iou
 from isomer.objects.corrections import Correction, Stroke
 from isomer.options import VideoOptions
-from isomer.pipeline.edges.edge_refiner import EdgeRefiner
-from isomer.pipeline.editing.color_evidence import ColorModel
-from isomer.pipeline.editing.rigid_shape import RigidShape
 from isomer.pipeline.outputs import read_results
 
 COUNT = 6
@@ -66,13 +64,9 @@ def test_a_click_that_just_misses_a_missing_part_adds_it():
     assert session.click(3, 84, 137)[TRUTH[3] == PAW].mean() > 0.8
 
 
-def test_a_part_that_only_the_edges_have_lost_is_added_in_all_its_frames(monkeypatch):
-    def lose_the_band(self, *arguments, estimate=EdgeRefiner._estimate):
-        alpha, is_far = estimate(self, *arguments)
-        alpha[80:100, 20:100] //= 3
-        return alpha, is_far
+def test_a_part_that_only_the_edges_have_lost_is_added_in_all_its_frames():
 
-    monkeypatch.setattr(EdgeRefiner, "_estimate", lose_the_band)
+    fade_edges_in(np.s_[80:100, 20:100])
     session, frames, _ = open_session([BODY], [1])
     correct(session, Correction(2, add=((60 / WIDTH, 90 / HEIGHT),)))
     alpha = np.array([frame.alpha_values() for frame in read_results(frames, session.results, VideoOptions())])
@@ -88,20 +82,20 @@ def test_a_stroke_keeps_its_shape_while_it_moves_with_its_thing():
         assert iou(frame.mask()[:, 120:], disc[:, 120:]) > 0.92
 
 
-def test_a_stroke_does_not_stay_on_the_background_that_its_thing_has_left(monkeypatch):
+def test_a_stroke_does_not_stay_on_the_background_that_its_thing_has_left():
     """Under a thin or blurred thing, the background can look the same without it."""
     left = np.zeros((HEIGHT, WIDTH), np.float32)
     left[40:140, 200:204] = 1
-    monkeypatch.setattr(RigidShape, "find", lambda self, image: left)
+    find_stroke_at(left)
     thing = MovingBox(BLUE, (4, 100), lambda n: (200, 40) if n == 0 else None)
     session, _, _ = open_session([BODY, thing], [1, 0])
     assert not correct(session, stroke(0, 2, (202, 42), (202, 138)))[1:, :, 120:].any()
 
 
-def test_a_followed_eraser_leaves_what_an_earlier_correction_has_added_beside_its_thing(monkeypatch):
+def test_a_followed_eraser_leaves_what_an_earlier_correction_has_added_beside_its_thing(color_sam):
     """To the tracker, neither the stick nor the speck is part of the object, and colors do not tell them apart."""
-    monkeypatch.setattr(ColorSam, "decode", lambda *arguments, decode=ColorSam.decode: decode(*arguments)[:1] * 4)
-    monkeypatch.setattr(ColorModel, "weigh", lambda self, image, shape: np.full(shape, 0.1, np.float32))
+    color_sam.decode = lambda *arguments, decode=color_sam.decode: decode(*arguments)[:1] * 4
+    let_colors_tell_nothing()
     stick, speck = (
         MovingBox((40, 190, 60), (90, 5), lambda n: (100, 80)),
         MovingBox(BLUE, (24, 24), lambda n: (100, 85)),

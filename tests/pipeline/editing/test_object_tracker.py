@@ -1,19 +1,20 @@
 """The rules around SAM 2, with a stand-in for it: key frames, and what a tracked mask leaves."""
 
 from collections import Counter
-from unittest.mock import Mock, patch
+from unittest.mock import Mock
 
 import cv2
 import numpy as np
 import pytest
 from drawn_objects import BLUE, RED, ColorBackend, MovingBox, render_boxes
 from flawed_results import store_labels
+from stand_ins.limits import set_limits
+from stand_ins.work import count_work
 
 from isomer import Session, segment_video
 from isomer.flow.shot import Shot
 from isomer.masks import iou
 from isomer.media.images.files import write_image
-from isomer.media.reading import folder
 from isomer.objects.corrections import Correction
 from isomer.objects.geometry import draw_box
 from isomer.objects.tracking.close_up import Candidate, place_window
@@ -31,9 +32,9 @@ def count_key_frames(color_sam, **options):
     frames = [frame.image for frame, _ in render_boxes([MovingBox(RED, (70, 80), lambda n: (10 + n // 4, 60))], 72)]
     with Session([image[::2, ::2] for image in frames], detail=0, **options) as session:
         session.click(0, 22, 50)
-        with patch.object(color_sam, "encode", wraps=color_sam.encode) as encode:
-            session.finish()
-    return Counter(call.args[1] for call in encode.call_args_list)
+        color_sam.sides.clear()
+        session.finish()
+    return Counter(color_sam.sides)
 
 
 def test_a_click_has_the_key_frames_and_the_close_ups_of_its_quality(color_sam):
@@ -61,7 +62,8 @@ def test_a_lost_object_does_not_turn_into_scenery_and_may_return(color_sam, pan)
         regions = cv2.connectedComponentsWithStats(found.coarse.view(np.uint8))
         return found._replace(coarse=found.coarse & (regions[1] == regions[0] - 1))  # the lowest
 
-    with patch.object(color_sam, "attend", prefer_the_thing), Session(images, detail=0, key_interval=4) as session:
+    color_sam.attend = prefer_the_thing
+    with Session(images, detail=0, key_interval=4) as session:
         session.click(0, 155, 70)
         masks = list(session.masks())
     assert not any(mask[:45].any() for mask in masks)
@@ -116,9 +118,9 @@ def test_the_tracker_runs_between_key_frames_only_where_the_flow_loses_the_objec
         frames, truth = zip(*render_boxes([box], 7), strict=True)
         with Session([frame.image for frame in frames], detail=0) as session:
             session.click(0, 45, 100)
-            with patch.object(color_sam, "attend", wraps=color_sam.attend) as attend:
-                assert min(map(iou, session.masks(), np.array(truth) > 0)) > 0.85
-            assert attend.call_count <= most
+            color_sam.sought.clear()
+            assert min(map(iou, session.masks(), np.array(truth) > 0)) > 0.85
+            assert len(color_sam.sought) <= most
 
 
 def test_blank_frames_have_no_object_and_repeated_ones_the_same(color_sam):
@@ -134,13 +136,13 @@ def test_blank_frames_have_no_object_and_repeated_ones_the_same(color_sam):
         np.testing.assert_array_equal(masks[one], masks[other])
 
 
-def test_the_object_at_a_point_takes_two_readings_of_the_video(color_sam, tmp_path, monkeypatch):
-    monkeypatch.setattr("isomer.flow.shot._BLOCK", 8)  # so that the shot does not fit into the cache
+def test_the_object_at_a_point_takes_two_readings_of_the_video(color_sam, tmp_path):
+    set_limits(frames_read_at_once=8)  # so that the shot does not fit into the cache
     for frame, _ in render_boxes([MovingBox(RED, (70, 80), lambda n: (10 + n, 60))], 48):
         write_image(tmp_path / "clip" / f"{frame.name}.png", frame.image[::3, ::3])
-    with patch.object(folder, "read_image", wraps=folder.read_image) as read:
-        segment_video(tmp_path / "clip", formats=["masks"], at=(0.2, 0.5, 9), backend=ColorBackend(), detail=0)
-    assert 2 * 48 <= read.call_count <= 2 * 48 + 2 * 10 + 2  # twice more up to the point; opening reads two frames
+    reads = count_work("reading an image")
+    segment_video(tmp_path / "clip", formats=["masks"], at=(0.2, 0.5, 9), backend=ColorBackend(), detail=0)
+    assert 2 * 48 <= len(reads) <= 2 * 48 + 2 * 10 + 2  # twice more up to the point; opening reads two frames
 
 
 def test_an_object_that_is_split_off_takes_its_scraps_along():

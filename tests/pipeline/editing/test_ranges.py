@@ -16,6 +16,7 @@ from flawed_results import (
     list_frames_with,
     open_flawed_session,
 )
+from stand_ins.networks import forbid_tracker
 
 from isomer.errors import InputError
 from isomer.objects.corrections import Correction
@@ -68,9 +69,9 @@ def test_a_correction_of_one_frame_tracks_nothing(color_sam):
     assert (list(session.track()), color_sam.sought, session.pending) == ([], [], 0)
 
 
-def test_shortening_and_deleting_need_no_network(monkeypatch):
+def test_shortening_and_deleting_need_no_network():
     session = correct(ADD_PAW, REMOVE_SHADOW, REMOVE_NEIGHBOR)
-    monkeypatch.setattr("isomer.pipeline.editing.workspace.load_sam2", None)
+    forbid_tracker()
     session.close()
     session.limit(2, 4, 6)
     session.delete(1)

@@ -7,7 +7,7 @@ from collections.abc import Callable
 import numpy as np
 import pytest
 from drawn_objects import BLUE, RED, ColorBackend, MovingBox, render_boxes
-from stand_ins.networks import use_idle_detail_network
+from stand_ins.networks import use_detail_network
 
 from isomer.flow import ANCHOR_INTERVAL
 from isomer.masks import iou
@@ -24,7 +24,7 @@ class CountingBackend(ColorBackend):
 
 @pytest.fixture
 def detail_runs() -> list[None]:
-    return use_idle_detail_network()
+    return use_detail_network(lambda rough: rough)
 
 
 def segment(boxes: list[MovingBox], count: int, **options: object) -> tuple[int, list[float]]:
