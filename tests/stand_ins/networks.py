@@ -117,8 +117,8 @@ def round_dinov2_input_like_opencv() -> None:
 
 
 def keep_every_region() -> None:
-    """Keep the regions outside the main object."""
-    replace("isomer.objects.main_object.keep_main_object", np.copy)
+    """Keep the regions outside the main object in the maps of a run without the tracker."""
+    replace_in_place("isomer.pipeline.maps.interpolated_frames.keep_main_object", np.copy)
 
 
 def keep_maps_unrounded() -> None:
