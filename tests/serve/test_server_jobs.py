@@ -88,6 +88,15 @@ def test_jobs_expire(start: Start, tmp_path: Path, clip: Path) -> None:
         time.sleep(0.1)
 
 
+def test_work_on_a_job_renews_its_time(start: Start, clip: Path) -> None:
+    client = start(workers.quick, retention_seconds=5000)
+    address = f"/v1/jobs/{wait(client, submit(client, clip))['id']}"
+    time.sleep(0.05)
+    changed = time.time()
+    assert client.post(f"{address}/settings", json={"title": "mine"}).status_code == 204
+    assert client.get(address).json()["expires"] >= changed + 5000
+
+
 def test_the_demo_keeps_jobs_and_settings_in_the_data_folder(
     tmp_path: Path, clip: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

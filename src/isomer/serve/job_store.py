@@ -117,6 +117,8 @@ class JobStore:
     def update(self, job: Job, **values: object) -> None:
         """Change fields of a job and save it; if that fails, it stays as it was."""
         job = self._jobs[job.id]  # `get` returns a copy of a queued one
+        if job.expires is not None:  # somebody works on it, and would lose that work
+            values["expires"] = self._find_expiry(time.time())
         with self.reserve(len(json.dumps(values))):
             self.save(replace(job, **values))  # type: ignore[arg-type]
         vars(job).update(values)
@@ -153,7 +155,10 @@ class JobStore:
         """Set the final state of a job without saving it, as on a full disk."""
         job.state, job.error, job.finished = state, error, time.time()
         job.step = job.seconds_left = None
-        job.expires = job.finished + self.limits.retention_seconds if self.limits.retention_seconds else None
+        job.expires = self._find_expiry(job.finished)
+
+    def _find_expiry(self, last_change: float) -> float | None:
+        return last_change + self.limits.retention_seconds if self.limits.retention_seconds else None
 
     @property
     def stored_bytes(self) -> int:
