@@ -48,7 +48,7 @@ def test_the_networks_of_the_paper_run_alone_unless_more_is_asked_for(tmp_path: 
     save_model(network, tmp_path / "converted.safetensors")
     torch.save({"backbone_x.norm.weight": torch.ones(1)}, tmp_path / "published.pth")
     for model in network, tmp_path / "converted.safetensors", str(tmp_path / "published.pth"):
-        for given, expected in ({}, (0, 0)), ({"tracking": 448}, (448, 0)), ({"quality": "best"}, (672, 256)):
+        for given, expected in ({}, (0, 0)), ({"tracking": 448}, (448, 0)), ({"quality": "best"}, (448, 256)):
             preset = VideoOptions(model=model, **given).preset_values
             assert (preset.tracking, preset.detail) == expected
 

@@ -105,4 +105,4 @@ class KeyFramePace:
 SPARSE = KeyFramePace(is_dense=False, max_gap=4, motion_urgency=3, allowance=1.5, max_savings=24)
 """The usual pace."""
 DENSE = KeyFramePace(is_dense=True, max_gap=1, motion_urgency=1.5, allowance=3, max_savings=48)
-"""The pace for hiding, where no limb may be late."""
+"""The pace of fine drawing, and for hiding, where no limb may be late."""

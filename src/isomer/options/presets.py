@@ -31,7 +31,7 @@ class QualityPreset:
     _: KW_ONLY  # no option sets the others
     # weight of detail in the tracker's key frames; up to 0.5 it changes a mask only where SAM 2 is the less sure one
     key_detail: float = 0.0
-    is_fine: bool = False  # whether the frames between the tracker's key frames get more close-ups, with more pixels
+    is_fine: bool = False  # whether the tracker's objects are drawn again, in more key frames with more pixels
     has_ropes: bool = False  # whether taut ropes and rods are sought
     has_faint_bystanders: bool = True  # whether the model leaves only a trace of them; its metadata decides
 

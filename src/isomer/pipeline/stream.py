@@ -159,9 +159,8 @@ class Stream:
 
         # Fill in the frames between the key frames along the flow. Where that fails, SAM 2 reads a small close-up. It
         # may lose a limb that the flow would only smear, so hiding does without. Intervals are filled side by side.
-        # The qualities differ only from here on, so `best` has the same objects as the default.
         detail = NetworkDetail(networks.detail, preset.key_detail)
-        filler = Filler(detail, None if is_generous else networks.sam, preset.is_fine)
+        filler = Filler(detail, None if is_generous else networks.sam)
         filled_intervals = threads.map(partial(fill_interval, filler), intervals, count_workers())
         maps: Iterator[FrameMaps] = chain.from_iterable(filled_intervals)
 

@@ -93,3 +93,19 @@ def test_best_has_the_objects_of_the_default(color_sam):
         for quality in "default", "best":
             masks = segment(images, Doubting(vote, vote), quality=quality)
             assert [number for number in (1, 2) if masks[truths == number].mean() > 0.5] == ids
+
+
+@pytest.mark.heavy
+def test_best_does_not_keep_what_only_its_finer_close_ups_take_for_the_object(color_sam):
+    encode = color_sam.encode
+
+    def confuse_the_colors(image, side=448):
+        features = encode(image, side)
+        return features._replace(fine=np.minimum(features.fine, 1)) if side > 448 else features
+
+    smoke = MovingBox(BLUE, (50, 90), lambda n: (100 + 3 * n, 50) if n > 14 else None)
+    images, truths = render([MovingBox(RED, (70, 90), lambda n: (30 + 3 * n, 50)), smoke], 40)
+    color_sam.encode = confuse_the_colors
+    masks = segment(images, Doubting(0, 0), quality="best")
+    assert iou(masks[truths != 2], truths[truths != 2] == 1) > 0.9
+    assert masks[truths == 2].mean() < 0.5

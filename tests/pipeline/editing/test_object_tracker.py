@@ -41,7 +41,7 @@ def test_a_click_has_the_key_frames_and_the_close_ups_of_its_quality(color_sam):
     usual, best = count_key_frames(color_sam), count_key_frames(color_sam, quality="best")
     assert usual[448] <= 6  # a key frame for every twelfth frame would make 7, with that of the click
     assert best[672] > usual[448]
-    assert not best[448]
+    assert not usual[672]
     assert not usual[224]  # they would only give maps of hair, which no correction stores
 
 

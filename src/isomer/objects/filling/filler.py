@@ -24,14 +24,13 @@ from isomer.objects.tracking.close_up import CloseUp, Sought, place_tight_window
 from isomer.objects.tracking.gaps import divide, measure_gap
 from isomer.objects.tracking.track import Track, unite
 from isomer.runtime.networks.hair import UNKNOWN_HAIR
-from isomer.runtime.networks.sam2 import SIDE, SMALL_SIDE, Memory, Sam2
+from isomer.runtime.networks.sam2 import SMALL_SIDE, Memory, Sam2
 from isomer.system.prefetch import check_stop
 from isomer.system.timing import timed
 
 _FLOW_WEIGHT = 1.2  # of the logits that the flow brings, where it is reliable; they have twice the resolution
 _TRACE = 0.05  # probability up to which nothing is carried
 _MAX_LOGIT = 4  # of those, so that they cannot outweigh what SAM 2 is sure of
-_FINE_GAP = 0.5  # gap that the flow may bridge in fine filling, as a fraction of the usual one
 _HAIR_CELL = 8  # side of a pixel of the map of hair, in those of the other maps
 
 
@@ -103,11 +102,11 @@ class FinishedFrame:
         """Set `hair` from a close-up of the objects."""
         self.hair = close_up.find_hair(self.united, self.hair.shape)
 
-    def recall(self, sam: Sam2, frames: FrameWindow, side: int) -> Mapping[Track, Memory]:
+    def recall(self, sam: Sam2, frames: FrameWindow) -> Mapping[Track, Memory]:
         """Return the objects' memories for small close-ups. Those of the full size would lose much, if reduced."""
         with self._lock:
             if self.logits and not self._memories:
-                close_up = _look_closely(sam, frames, self.position, self.united > 0.5, side)
+                close_up = _look_closely(sam, frames, self.position, self.united > 0.5)
                 self._memories = {
                     track: close_up.memorize(logits, self._references.get(track))
                     for track, logits in self.logits.items()
@@ -149,13 +148,10 @@ class Filler:
     Args:
         detail: Refines the maps.
         sam: The network for small close-ups; None to use only the flow, and to give no map of hair.
-        is_fine: Whether to take more of these close-ups, each with four times the pixels.
     """
 
-    def __init__(self, detail: Detail | None = None, sam: Sam2 | None = None, is_fine: bool = False) -> None:
+    def __init__(self, detail: Detail | None = None, sam: Sam2 | None = None) -> None:
         self._detail, self._sam = detail or Detail(), sam
-        self._side = SIDE if is_fine else SMALL_SIDE
-        self._max_gap = _FINE_GAP if is_fine else 1.0
 
     def __call__(
         self, frames: FrameWindow, first: FinishedFrame, last: FinishedFrame, objects: Collection[Track] = ()
@@ -164,7 +160,7 @@ class Filler:
         stops = {first.position: first, last.position: last}
 
         def measure(start: int, end: int) -> float:
-            return measure_gap(frames, start, end, stops[start].united, stops[end].united) / self._max_gap
+            return measure_gap(frames, start, end, stops[start].united, stops[end].united)
 
         def add_stop(start: int, middle: int, end: int) -> None:
             stops[middle] = self._draw_small(frames, middle, (stops[start], stops[end]), (first, last))
@@ -214,7 +210,7 @@ class Filler:
         carried = {track: interpolator.carry(before.limit_logits(track), after.limit_logits(track)) for track in tracks}
         expected = {track: np.maximum(*pair) > 0 for track, pair in carried.items()}
         around = np.any([*expected.values(), interpolator.find_middle(before.united, after.united)], 0)
-        found, close_up = find_small(self._sam, frames, position, around, expected, keys, self._side)
+        found, close_up = find_small(self._sam, frames, position, around, expected, keys)
 
         flow_weight = _FLOW_WEIGHT * resize_map(interpolator.between.measure_reliability(), *shape)
         logits = {}
@@ -240,14 +236,13 @@ def find_small(
     around: Mask,
     expected: Mapping[Track, Mask],
     keys: Iterable[FinishedFrame],
-    side: int = SMALL_SIDE,
 ) -> tuple[dict[Track, Logits], CloseUp]:
     """Return the logits of the objects that SAM 2 finds in a small close-up, and that; it is widened once if needed."""
-    memories = [key.recall(sam, frames, side) for key in keys]
+    memories = [key.recall(sam, frames) for key in keys]
     sought = [Sought([known[t] for known in memories if t in known], (), mask) for t, mask in expected.items()]
     found: dict[Track, Logits] = {}
     for _ in range(2):
-        close_up = _look_closely(sam, frames, position, around, side)
+        close_up = _look_closely(sam, frames, position, around)
         proposals = zip(expected, close_up.find_all(sought), strict=True)
         found = {track: proposal.logits for track, proposal in proposals if proposal}
         masks = [logits > 0 for logits in found.values()]
@@ -257,5 +252,5 @@ def find_small(
     return found, close_up
 
 
-def _look_closely(sam: Sam2, frames: FrameWindow, position: int, around: Mask, side: int) -> CloseUp:
-    return CloseUp(sam, frames.image(position), place_tight_window(around), around.shape, side)
+def _look_closely(sam: Sam2, frames: FrameWindow, position: int, around: Mask) -> CloseUp:
+    return CloseUp(sam, frames.image(position), place_tight_window(around), around.shape, SMALL_SIDE)

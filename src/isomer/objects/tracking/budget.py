@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from functools import partial
 
 from isomer.objects.rules import KeyFramePace
-from isomer.objects.tracking.group import ObjectGroup
+from isomer.objects.tracking.key_tracker import KeyFrameTracker
+from isomer.objects.tracking.track import Track
 
 _OBJECT_COST = 0.4  # time of finding one object in a key frame, as a fraction of that of SAM 2's encoder
 
@@ -27,16 +29,16 @@ class Budget:
         """Add the time of one frame."""
         self._savings = {use: min(time + self._allowance, self._max_savings) for use, time in self._savings.items()}
 
-    def spend(self, group: ObjectGroup, urgency: float, *, comes_or_goes: bool = False) -> bool:
+    def spend(self, tracks: Sequence[Track], urgency: float, *, comes_or_goes: bool = False) -> bool:
         """Pay for a key frame if it is urgent enough, and return whether it is paid. Full savings pay from 1 on."""
-        cost, savings = 1 + _OBJECT_COST * max(len(group.tracks), 1), self._savings[comes_or_goes]
+        cost, savings = 1 + _OBJECT_COST * max(len(tracks), 1), self._savings[comes_or_goes]
         if savings < cost or urgency * savings < self._max_savings:
             return False
         self._savings[comes_or_goes] -= cost
         return True
 
-    def add_key_frames(self, group: ObjectGroup, start: int, end: int) -> list[int]:
+    def add_key_frames(self, tracker: KeyFrameTracker, tracks: Sequence[Track], start: int, end: int) -> list[int]:
         """Divide an interval as far as the time allows; see `KeyFrameTracker.add_key_frames`."""
-        at_start, at_end = (any(position in track.logits for track in group.tracks) for position in (start, end))
-        spend = partial(self.spend, group, comes_or_goes=at_start != at_end)
-        return group.tracker.add_key_frames(group.tracks, start, end, spend)
+        at_start, at_end = (any(position in track.logits for track in tracks) for position in (start, end))
+        spend = partial(self.spend, tracks, comes_or_goes=at_start != at_end)
+        return tracker.add_key_frames(tracks, start, end, spend)

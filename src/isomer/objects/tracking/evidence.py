@@ -214,6 +214,7 @@ class Evidence:
     def _moves(self) -> dict[int, float]:
         """How clearly it moves by itself, from 0 to 1, by the position of a vote."""
         (first, last), moves = (self.waiting.keys[0], self.waiting.keys[-1]), {}
+        at_rest = _AT_REST / 2 if self.certainty > _CERTAIN else _AT_REST  # with certain votes, a slow walk is enough
         for position, mask in self._masks.items():
             other = min(position + _STEP, last) if position < last else max(position - _STEP, first)
             if other != position:
@@ -221,7 +222,7 @@ class Evidence:
                 link = self.waiting.frames.link(position, other)
                 own, around = measure_motion_against_surroundings(link, mask, others)
                 parallax = _PARALLAX * around if mask.mean() < TRACKING.near_area else 0
-                noise = max(_AT_REST, parallax)
+                noise = max(at_rest, parallax)
                 moves[position] = own**2 / (own**2 + noise**2)
         return moves
 

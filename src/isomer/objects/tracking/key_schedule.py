@@ -12,9 +12,9 @@ from isomer.objects.tracking.budget import Budget
 from isomer.objects.tracking.group import ObjectGroup
 
 
-def choose_pace(key_interval: int, is_generous: bool) -> tuple[KeyFramePace, int]:
+def choose_pace(key_interval: int, is_dense: bool) -> tuple[KeyFramePace, int]:
     """Return how many key frames the tracker takes, and their largest distance, given that of the options."""
-    if is_generous:
+    if is_dense:
         return DENSE, min(key_interval, CALM_DISTANCE)
     return SPARSE, key_interval
 
@@ -40,7 +40,7 @@ class KeySchedule:
         keys = self._main.votes.keys
         distance = position - keys[-1]
         if self._pace.is_dense:
-            return distance >= self._key_interval or self._budget.spend(self._main, self._pace.motion_urgency)
+            return distance >= self._key_interval or self._budget.spend(self._main.tracks, self._pace.motion_urgency)
 
         usual_distance = min(self._key_interval, TRACKING.key_distance)
         if distance < usual_distance:

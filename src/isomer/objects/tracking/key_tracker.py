@@ -46,6 +46,7 @@ class KeyFrameTracker:
         smoothing: Weight of an object's logits in the key frames before and after, where the picture is the same.
         max_gap: Gap between two key frames that filling may bridge; see `measure_gap`.
         is_generous: Whether a missed part is worse than a wrong one, as it is for hiding.
+        memories: Number of key frames, beside that of its first outline, by which an object is found in the next.
     """
 
     def __init__(
@@ -56,9 +57,10 @@ class KeyFrameTracker:
         smoothing: float = 1.0,
         max_gap: float = 1.0,
         is_generous: bool = False,
+        memories: int = 1,
     ) -> None:
         self.frames, self._sam, self._side, self._max_gap = frames, sam, side, max_gap
-        self._is_generous = is_generous
+        self._is_generous, self._memories = is_generous, memories
         self._inertia = np.float32(smoothing / (1 + smoothing))  # below 1, or a mask would never change
         self._hindsight = Hindsight(frames, self._inertia, only_adds=is_generous)
         self._close_ups: OrderedDict[tuple[int, Box], CloseUp | None] = OrderedDict()  # None after resuming
@@ -140,7 +142,7 @@ class KeyFrameTracker:
         nothing = np.zeros(self.frames.map_shape(target), bool)
         carried = {track: carry_map(track.logits[source], flow) for track in tracks if source in track.logits}
         expected = [carried[track] > 0 if track in carried else nothing for track in tracks]
-        count = 1 if beyond is None else 2  # the last key frame, or those on both sides
+        count = self._memories if beyond is None else 2  # the key frames on both sides
         sought = [
             Sought(t.references, t.recall(source, target, count), m) for t, m in zip(tracks, expected, strict=True)
         ]

@@ -31,6 +31,7 @@ from isomer.objects.filling.filler import FinishedFrame
 from isomer.objects.main_object import keep_main_object
 from isomer.objects.rules import TRACKING
 from isomer.objects.tracking.budget import Budget
+from isomer.objects.tracking.fine_drawing import FineDrawing
 from isomer.objects.tracking.group import ObjectGroup
 from isomer.objects.tracking.identities import Identities
 from isomer.objects.tracking.key_schedule import KeySchedule, choose_pace
@@ -177,7 +178,8 @@ class ShotTracking:
     ) -> None:
         self.is_prompted = create_prompted is not None
         self.is_restart = False
-        self._preset = preset
+        self._has_faint_bystanders = preset.has_faint_bystanders
+        self._key_distance = min(preset.key_interval, TRACKING.key_distance)
         self._is_generous = search.is_generous
         self._identities = identities
         self._starts_shot = starts_shot
@@ -196,6 +198,9 @@ class ShotTracking:
         if len(budgets) > 1 and not create_prompted:
             self._groups.append(VotedGroup(create_tracker(), in_front=self._main, is_generous=search.is_generous))
         self._budgets = budgets[: len(self._groups)]
+        self._fine = None
+        if preset.is_fine and not search.is_generous:  # hiding has many key frames anyway, and may lose no part
+            self._fine = FineDrawing(self._main, sam, self._frames, preset)
         self._named = NamedObjects(search.choices, start, self._groups)
         self._schedule = KeySchedule(self._main, budgets[0], pace, key_interval)
 
@@ -215,6 +220,8 @@ class ShotTracking:
         self._newest, self._newest_vote = position, vote
         for budget in self._budgets:
             budget.add_frame()
+        if self._fine:
+            self._fine.add_frame(position, is_eligible)
 
         has_chosen = self._last_choice is not None
         is_needed = position == 0 or position in self._main.prompted or self._named.is_sighted(position)
@@ -243,6 +250,8 @@ class ShotTracking:
             yield self._finish_interval(is_end=True)
         if keeps_last:
             self._track_and_choose(is_end=True)
+            if self._fine:
+                self._fine.draw(self._newest, self._newest)
             yield self._hand_over([[self._newest] for _ in self._groups])
         if self._groups[-1].is_overfull:
             problem = "more bystanders at a time than the tracker takes, so some get no ID"
@@ -266,7 +275,7 @@ class ShotTracking:
 
     def _vote_for_all(self, vote: Propose, is_mirrored: bool) -> Probability:
         """Return a vote that shows the bystanders too, of which a model may leave only a trace."""
-        if not self._preset.has_faint_bystanders:
+        if not self._has_faint_bystanders:
             return vote(is_mirrored)
         add_bystanders = add_all_traces if self._is_generous else add_faint_objects
         return add_bystanders(vote(is_mirrored))
@@ -275,7 +284,7 @@ class ShotTracking:
         """Whether the first interval may be finished. A prompt needs no votes, only a later key frame for hindsight."""
         keys = self._keys
         if self.is_prompted:
-            return len(keys) > 2 and keys[-1] - keys[1] >= min(self._preset.key_interval, TRACKING.key_distance)
+            return len(keys) > 2 and keys[-1] - keys[1] >= self._key_distance
         return keys[-1] - keys[0] >= TRACKING.look_ahead
 
     def _track_and_choose(self, is_end: bool) -> None:
@@ -318,27 +327,39 @@ class ShotTracking:
                 group.tracker.settle(group.tracks, self._keys[1:])
 
         # Where filling would lose the objects, more frames become key frames.
-        groups_with_budgets = zip(self._groups, self._budgets, strict=True)
-        interval = self._hand_over([budget.add_key_frames(group, start, end) for group, budget in groups_with_budgets])
+        stops = []
+        for group, budget in zip(self._groups, self._budgets, strict=True):
+            if self._fine and group is self._main:
+                stops.append(self._fine.draw(start, end))
+            else:
+                stops.append(budget.add_key_frames(group.tracker, group.tracks, start, end))
+        interval = self._hand_over(stops)
 
         self._frames.forget_before(end - 1)  # its detail needs the frame before
         for group in self._groups:
             group.forget_before(end)
+        if self._fine:
+            self._fine.forget_before(end)
         return interval
 
     def _hand_over(self, stops: Sequence[Sequence[int]]) -> Interval:
         """Return an interval, given the positions of its key frames for each group."""
         finished: list[list[FinishedFrame]] = []
         visible: list[Track] = []
+        twins = self._fine.twins if self._fine else {}
         for group, positions in zip(self._groups, stops, strict=True):
-            finished.append([group.tracker.finish(group.tracks, position) for position in positions])
+            tracker, drawn = group.tracker, group.tracks
+            if self._fine and group is self._main:
+                tracker, drawn = self._fine.tracker, list(twins.values())
+            finished.append([tracker.finish(drawn, position) for position in positions])
             visible += [track for track in group.tracks if track.logits.keys() & set(positions)]
         start, end = stops[0][0], stops[0][-1]
+        late = [track for track in self._main.tracks if track.late_start == start and start in track.logits]
         interval = Interval(
             self._frames.copy(start, end),
             finished,
             starts_shot=self._starts_shot and start == 0,
-            late=[track for track in finished[0][0].logits if track.late_start == start],
+            late=[twins.get(track, track) for track in late],
             is_restart=self.is_restart and start == 0,
         )
         if self._identities is None:
@@ -349,5 +370,5 @@ class ShotTracking:
         ids = known.assign(visible, present, self._frames.image)
         areas = [max(np.count_nonzero(logits > 0) for logits in track.logits.values()) for track in visible]
         ranks = np.argsort(np.argsort(areas)).tolist()
-        owners = dict(zip(visible, map(Owner, ids, ranks), strict=True))
+        owners = {twins.get(track, track): Owner(*rest) for track, *rest in zip(visible, ids, ranks, strict=True)}
         return interval._replace(owners=owners, names=known.names, holders=known.holders, guesses=known.guesses)

@@ -18,6 +18,7 @@ from isomer.objects.filling.detail import DetailRefiner
 from isomer.objects.filling.filler import Filler
 from isomer.objects.filling.frame_detail import NetworkDetail
 from isomer.objects.tracking.close_up import CERTAIN
+from isomer.objects.tracking.fine_drawing import choose_side
 from isomer.objects.tracking.key_tracker import KeyFrameTracker
 from isomer.objects.tracking.prompted import PromptedGroup
 from isomer.objects.tracking.track import Track
@@ -53,9 +54,9 @@ class WholeObjectTracker(KeyFrameTracker):
         self, sam: Sam2, shot: Shot, preset: QualityPreset = QUALITY_PRESETS["default"], runtime: Runtime = Runtime()
     ) -> None:
         self.shot, self._preset = shot, replace(preset, tracking=preset.tracking or QualityPreset.tracking)
-        super().__init__(sam, shot, self._preset.tracking)
+        super().__init__(sam, shot, choose_side(self._preset))
         refiner = DetailRefiner(preset.detail, runtime, is_parallel=True)
-        self._filler = Filler(NetworkDetail(refiner, preset.key_detail), sam, preset.is_fine)
+        self._filler = Filler(NetworkDetail(refiner, preset.key_detail), sam)
 
     def track(self, mask: Mask, positions: range, read_stored: ReadMask | None = None) -> Iterator[TrackedFrame]:
         """Yield an object in all frames of some positions but the first.
