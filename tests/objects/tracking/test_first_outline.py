@@ -5,7 +5,7 @@ import pytest
 
 from isomer.objects.geometry import cell_at
 from isomer.objects.tracking.close_up import Candidate
-from isomer.objects.tracking.outline import outline_objects
+from isomer.objects.tracking.outline import drop_doubted_pieces, outline_objects
 from isomer.objects.tracking.wholes import Proposals
 
 BODY, FOOT, FLOOR = np.zeros((3, 90, 120), bool)
@@ -53,6 +53,14 @@ def test_a_whole_that_has_most_of_an_earlier_object_gets_all_of_it():
     close_up, shown = Repeating(np.where(driver, 8, -8), np.where(tractor | driver & ~head, 8, -8)), driver | tractor
     (outline,) = outline_objects(close_up, shown, shown, shown.sum())
     np.testing.assert_array_equal(outline > 0, shown)
+
+
+@pytest.mark.parametrize(("logit", "vote", "is_kept"), [(2, 0.6, False), (8, 0.6, True), (2, 0.99, True)])
+def test_a_speck_stays_if_the_tracker_or_the_votes_are_sure_of_it(logit, vote, is_kept):
+    piece = np.zeros_like(BODY)
+    piece[40:47, 100:107] = True
+    logits = drop_doubted_pieces(np.float32(np.select([BODY, piece], [8, logit], -8)), np.float32(BODY + vote * piece))
+    np.testing.assert_array_equal(logits > 0, BODY | piece if is_kept else BODY)
 
 
 class PersonWithMug:

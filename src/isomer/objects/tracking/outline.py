@@ -7,7 +7,7 @@ from collections.abc import Sequence
 import cv2
 import numpy as np
 
-from isomer.masks import Logits, Mask, iou
+from isomer.masks import Logits, Mask, Probability, iou
 from isomer.objects.geometry import (
     Box,
     Point,
@@ -78,6 +78,22 @@ def close_doubtful_holes(logits: Logits) -> Logits:
     _, holes = cv2.connectedComponents((logits <= 0).view(np.uint8), connectivity=4)
     is_doubtful = np.bincount(holes.ravel(), logits.ravel() + _UNDECIDED) > 0
     return np.where(is_doubtful[holes] & (holes > 0), np.float32(_UNDECIDED), logits)
+
+
+def drop_doubted_pieces(logits: Logits, vote: Probability) -> Logits:
+    """Return an outline without the small, separate pieces that both SAM 2 and a vote are less sure of than of it.
+
+    A speck of the scenery would be sought for the whole shot, and would come and go.
+    """
+    count, pieces = cv2.connectedComponents((logits > 0).view(np.uint8))
+    if count <= 2:
+        return logits
+    areas = np.bincount(pieces.ravel()).clip(1)
+    largest = 1 + areas[1:].argmax()
+    mean_vote, mean_logit = (np.bincount(pieces.ravel(), values.ravel()) / areas for values in (vote, logits))
+    is_doubted = (mean_vote < RULES.same_mask * mean_vote[largest]) & (mean_logit < mean_logit[largest] / 2)
+    is_doubted &= areas < TRACKING.min_area / 2 * areas[largest]  # a shirt may show between a kettle and a cup
+    return np.where(is_doubted[pieces] & (pieces > 0), np.float32(-_UNDECIDED), logits)
 
 
 def _outline_region(close_up: CloseUp, shown: Mask, region: Mask) -> Logits:

@@ -15,7 +15,7 @@ from isomer.objects.tracking.evidence import Candidacy, decide
 from isomer.objects.tracking.group import ObjectGroup, select_all
 from isomer.objects.tracking.key_tracker import KeyFrameTracker
 from isomer.objects.tracking.newcomers import MIN_NEW_VOTES, Newcomer, find_newcomer
-from isomer.objects.tracking.outline import is_plain, outline_objects
+from isomer.objects.tracking.outline import drop_doubted_pieces, is_plain, outline_objects
 from isomer.objects.tracking.outline_checks import OutlineChecks
 from isomer.objects.tracking.track import Track
 
@@ -240,12 +240,16 @@ class VotedGroup(ObjectGroup):
 
     def _outline(self, position: int, total_area: float) -> tuple[list[Logits], Mask]:
         """Return the first outlines of the new objects in the frame of a vote, and the area of their close-up."""
-        shown, drawn = self.waiting.read(self.votes.average(position)), self.unite(position)
+        average = self.votes.average(position)
+        shown, drawn = self.waiting.read(average), self.unite(position)
         free = subtract(shown, drawn | self.waiting.refused.get(position, False))
         around = free if self._in_front else shown | drawn
         is_finer = self._is_generous or not is_plain(self.tracker.close_up(position, around), free)
         close_up = self.tracker.close_up(position, around, is_finer=is_finer)
-        return outline_objects(close_up, shown | drawn, free, total_area), around
+        outlines = outline_objects(close_up, shown | drawn, free, total_area)
+        if self._trusts_votes:
+            outlines = [drop_doubted_pieces(logits, average) for logits in outlines]
+        return outlines, around
 
     def _trace_roughly(self, outlines: Sequence[Logits], position: int) -> list[Track]:
         """Return tracks of candidates from small close-ups, which take a quarter of the time."""
