@@ -50,7 +50,7 @@ class Limits(OptionGroup):
     pixels: int = option(4096 * 2304, "maximum number of pixels per frame", minimum=1, maximum=2**30)
     job_seconds: int = option(3600, "maximum time per job in seconds", minimum=1, maximum=_MAX_SECONDS)
     retention_seconds: int = option(
-        3600, "seconds for which a finished job is kept after its last change; 0 keeps it forever", minimum=0, maximum=10**10
+        3600, "seconds to keep a finished job after its last change; 0 is forever", minimum=0, maximum=10**10
     )
     storage_mib: int = option(20_480, "maximum disk space in MiB", minimum=1, maximum=2**40)
     connections: int = option(128, "maximum number of connections", minimum=1, maximum=10**6)
