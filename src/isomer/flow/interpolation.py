@@ -87,21 +87,23 @@ class Interpolator:
         blended += before
         return blended
 
-    def draw_object(self, before: Probability, after: Probability) -> Probability:
+    def draw_object(self, before: Probability, after: Probability, *, trusts_flow: bool = True) -> Probability:
         """Return the map of an object without its ghosts, given its maps in the key frames.
 
         The flow of a fast background leads into the object that hides it in a key frame, which smears the object over
         it. So off the object's straight way from one key frame to the other, both have to show it. But that way is
-        only a guess, which a thing with a motion of its own leaves. So it does not overrule a reliable flow.
+        only a guess, which a thing with a motion of its own leaves. With `trusts_flow`, a reliable flow overrules it.
+        The tracker does without: it finds such things itself, and on plain ground any flow seems reliable.
         """
         from_before, from_after = self.carry(before, after)
         masks = _shrink(before[self.window]), _shrink(after[self.window])
         way = cv2.dilate(masks[0] | masks[1] | _move_to_middle(masks, self.between.position), _NEIGHBORS)
         is_on_way = cv2.resize(way, self._share.shape[::-1], interpolation=cv2.INTER_NEAREST)
         # Of the two key frames, the one that shows more of the object has to match this frame.
-        is_reliable = np.where(from_before > from_after, *self._is_reliable)
+        if trusts_flow:
+            is_on_way = is_on_way | np.where(from_before > from_after, *self._is_reliable)
         in_both = np.minimum(from_before, from_after)
-        return np.asarray(cv2.copyTo(self.blend(from_before, from_after), is_on_way | is_reliable, in_both), np.float32)
+        return np.asarray(cv2.copyTo(self.blend(from_before, from_after), is_on_way, in_both), np.float32)
 
     @cached_property
     def _is_reliable(self) -> list[Mask]:

@@ -58,7 +58,7 @@ class Detail:
         self, interpolator: Interpolator, before: Probability, after: Probability, previous: PreviousFrame | None
     ) -> Probability:
         """Return the map of a frame between two frames with maps; only the tracker gives the `previous` frame."""
-        return interpolator.paste(interpolator.draw_object(before, after))
+        return interpolator.paste(interpolator.draw_object(before, after, trusts_flow=previous is None))
 
 
 class FinishedFrame:
@@ -133,7 +133,7 @@ def fill_frame(
     way = find_way(between, before.united > _TRACE, after.united > _TRACE)
     interpolator = Interpolator(between, before.united.shape, way)
     objects = {
-        track: interpolator.paste(interpolator.draw_object(values, after.objects[track]))
+        track: interpolator.paste(interpolator.draw_object(values, after.objects[track], trusts_flow=False))
         for track, values in before.objects.items()
     }
     united = detail.draw_between(interpolator, before.united, after.united, previous)
