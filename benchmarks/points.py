@@ -107,7 +107,7 @@ class Voter:
     def _vote(self, frames: Sequence[Frame], position: int) -> Probability:
         """Return the vote of one of some frames; those before it let the flow find its temporal step."""
         networks = self._networks
-        inputs = next(islice(networks.inputs.list_candidates(frames), position, None)).create_input()
+        inputs = next(islice(networks.inputs.list_candidates(frames), position, None)).create_input(False)
         memory = MapMemory(key_interval=1)
         return memory.update(inputs, partial(networks.predict, inputs), backward=None, frames=0)
 
