@@ -45,6 +45,8 @@ def serve_without_network(use: Callable[[Any], object]) -> None:
     wrap(f"{_QUEUE}.__init__", lambda create, *arguments: create(*arguments, segment=workers.quick))
     replace("isomer.serve.ports.bind_port", lambda *_: socket.create_server(("127.0.0.1", 0)))
     replace("uvicorn.Server.serve", serve)
+    # uvicorn would close all log handlers, and that of TensorBoard, left by an earlier test, closes pytest's stream.
+    replace("logging.config.dictConfig", lambda _: None)
 
 
 def keep_idle_connections_in_uvicorn() -> None:
