@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 import shutil
 from dataclasses import replace
+from itertools import permutations
 from pathlib import Path
 from typing import Any
 
@@ -118,8 +119,17 @@ def test_a_batch_with_layers_goes_on_with_them_and_with_no_others(name: str, mon
 
 @pytest.mark.parametrize("given", [{"quality": "best"}, {"quality": "fast"}, {"tracking": 0}, {"model": "a.onnx"}])
 def test_it_refuses_other_masks(given: dict, tmp_path: Path) -> None:
-    with pytest.raises(InputError, match="contains a batch with"):
+    with pytest.raises(InputError, match=r"contains a batch with|was begun without quality=best"):
         resume(write_manifest(tmp_path), formats=["zip"], **given)
+
+
+@pytest.mark.parametrize(("first", "second"), list(permutations(QUALITY_PRESETS, 2)))
+def test_no_folder_of_today_mixes_two_qualities(first: str, second: str, tmp_path: Path) -> None:
+    path = tmp_path / "manifest.json"
+    Manifest(path, BatchOptions(quality=first).output_settings()).save()
+    assert resume(path, quality=first).quality == first
+    with pytest.raises(InputError, match="use another folder"):
+        resume(path, quality=second)
 
 
 def test_predictions_whose_model_is_gone_are_made_again(color_network, tmp_path: Path) -> None:

@@ -17,7 +17,7 @@ from isomer.options.option_group import OptionGroup, option
 from isomer.options.output_settings import output_settings
 
 # Options that do not change the outputs, and the quality preset, whose values are listed one by one.
-_NOT_IN_OUTPUTS = ("quality", "backend", "device", "batch", "ahead", "max_pixels", "reuse", "shard")
+_NOT_IN_OUTPUTS = ("backend", "device", "batch", "ahead", "max_pixels", "reuse", "shard")
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -85,7 +85,7 @@ def _predict(arguments: argparse.Namespace, options: VideoOptions) -> Iterator[S
         raise other_settings(arguments.out)
     if earlier:
         options = resume_options(options, earlier, arguments.out / SETTINGS, PREDICTIONS, STATE_KEYS)
-    settings = output_settings(options, SegmenterOptions, ("ahead", "quality"))  # which do not change the maps
+    settings = output_settings(options, SegmenterOptions, ("ahead",))  # which does not change the maps
     choice = {
         name: value for name in ("keep", "drop", "commercial") if (value := getattr(options, name)) or name in earlier
     }

@@ -18,7 +18,7 @@ AnyOptions = TypeVar("AnyOptions", bound=VideoOptions)
 
 _KEYS: dict[str, str] = {"formats": "outputs"}  # keys in the files for renamed options, by option name
 _REMOVED_KEYS = "passes", "appearance"  # of options that only earlier versions had
-_NETWORK_KEYS = {*vars(QualityPreset()), *_REMOVED_KEYS}  # whose values were chosen for the model
+_NETWORK_KEYS = {*vars(QualityPreset()), *_REMOVED_KEYS, "quality"}  # whose values were chosen for the model
 
 _EARLIER_DEFAULTS: dict[str, object] = {"edges": "map", "audio": False, "bars": False}
 """What versions did that lacked these options, where it differs from today's default."""
@@ -27,9 +27,10 @@ _LATER_OPTIONS = tuple(get_options(LayerOptions))  # without which all outputs w
 
 def output_settings(options: VideoOptions, group: type[OptionGroup], without: Collection[str]) -> dict[str, Any]:
     """Return option values for a file, by key."""
-    return {
-        _KEYS.get(name, name): _as_json(value) for name, value in options.as_dict(group).items() if name not in without
-    }
+    values = {name: value for name, value in options.as_dict(group).items() if name not in without}
+    if options.quality != "best":
+        del values["quality"]  # the other qualities are only values of the other options
+    return {_KEYS.get(name, name): _as_json(value) for name, value in values.items()}
 
 
 def has_removed_model(settings: Mapping[str, object]) -> bool:
@@ -72,23 +73,29 @@ def resume_options(
         if not is_given and settings.get(_KEYS.get(name, name), default) == default:
             earlier[name] = default
     if not has_removed_model(settings):
+        if (was_best := _is_best(settings)) != (options.quality == "best"):
+            raise InputError(
+                f"{path.parent}: was begun {'with' if was_best else 'without'} quality=best; use another folder"
+            )
         earlier |= _read_earlier_preset(options, settings)
     elif options.model == settings["model"]:
         earlier["model"] = None
     return replace(options, **earlier)
 
 
+def _is_best(settings: Mapping[str, object]) -> bool:
+    """Whether a file was written with the best quality; up to version 0.7.0 only that had several passes."""
+    return settings.get("quality") == "best" or settings.get("passes", 1) != 1
+
+
 def _read_earlier_preset(options: VideoOptions, settings: Mapping[str, object]) -> dict[str, object]:
     """Return the values that the quality preset had in a file of version 0.7.0 or earlier, for unset options."""
-    is_of_today = "tracking" in settings and "passes" not in settings
-    passes = settings.get("passes", 1)
-    was_best = passes != 1
-    if is_of_today or was_best != (options.quality == "best"):
+    if "tracking" in settings and "passes" not in settings:  # the file is of a later version
         return {}
     names = ["tracking", "detail", "precision", "key_interval"]
-    if was_best:
+    if options.quality == "best":
         names += ["size", "views"]
-    stored = {"tracking": QualityPreset.tracking if passes == 3 else 0, "detail": 0, **settings}
+    stored = {"tracking": QualityPreset.tracking if settings.get("passes") == 3 else 0, "detail": 0, **settings}
     return {name: stored[name] for name in names if name in stored and getattr(options, name) is None}
 
 
