@@ -216,7 +216,8 @@ class Evidence:
         (first, last), moves = (self.waiting.keys[0], self.waiting.keys[-1]), {}
         at_rest = _AT_REST / 2 if self.certainty > _CERTAIN else _AT_REST  # with certain votes, a slow walk is enough
         for position, mask in self._masks.items():
-            other = min(position + _STEP, last) if position < last else max(position - _STEP, first)
+            later, earlier = min(position + _STEP, last), max(position - _STEP, first)
+            other = later if later - position >= position - earlier else earlier  # a shorter step shows less motion
             if other != position:
                 others = self.waiting.read_votes()[position] | self._draw([*self.others, *self.in_front], position)
                 link = self.waiting.frames.link(position, other)
