@@ -356,9 +356,11 @@ def test_bad_input_is_refused_before_ray_and_the_progress_bar_start(
 
 
 def busy_worker_pids() -> set[int]:
-    """Return the process IDs of the Ray workers that run a task; Ray puts the task in the process name."""
-    process_list = subprocess.run(["ps", "-eo", "pid,args"], capture_output=True, text=True, check=True).stdout
-    return {int(line.split()[0]) for line in process_list.splitlines() if "ray::BatchWorker.run" in line}
+    """Return the process IDs of this test's Ray workers that run a task; Ray puts the task in the process name."""
+    listed = subprocess.run(["ps", "-eo", "pid=,ppid=,args="], capture_output=True, text=True, check=True).stdout
+    processes = [line.split(maxsplit=2) for line in listed.splitlines()]
+    own_raylets = {pid for pid, parent, _ in processes if int(parent) == os.getpid()}  # other tests have theirs
+    return {int(pid) for pid, parent, name in processes if parent in own_raylets and "ray::BatchWorker.run" in name}
 
 
 @contextmanager
