@@ -44,6 +44,7 @@ def leave_and_return(t: int) -> tuple[int, int] | None:
     return (20 + 8 * t, 40) if t < 20 else None if t < 68 else (320 - 8 * (t - 67), 110)
 
 
+@pytest.mark.heavy
 def test_object_that_returns_after_a_long_gap_keeps_its_id() -> None:
     assert assigned_ids([MovingBox(RED, (60, 50), leave_and_return)], 90) == {1: {1}}
 
@@ -61,6 +62,19 @@ def test_colors_do_not_decide_who_is_who_after_a_cut(likeness: float, ids: list[
     cut_before_every_frame()
     frames = [frame for frame, _ in render_boxes([MovingBox(RED, (60, 50), fixed_at(20, 40))], 2)]
     assert [frame.labels.max() for frame in track_objects(frames)] == ids
+
+
+@pytest.mark.parametrize(("likeness", "ids"), [(0.9, {1}), (0.3, {1, 2})])
+def test_colors_do_not_decide_who_returns_in_the_same_shot(likeness: float, ids: set[int]) -> None:
+    compare_objects_by(lambda *_: likeness)
+    assert assigned_ids([MovingBox(RED, (60, 50), leave_and_return)], 90) == {1: ids}
+
+
+def test_one_that_is_still_there_does_not_return_as_a_later_one() -> None:
+    compare_objects_by(lambda *_: 1.0)
+    leaves = MovingBox(BLUE, (30, 30), lambda t: (140, 20) if t < 3 else None)
+    comes = MovingBox(RED, (50, 50), lambda t: (240, 120) if t > 20 else None)
+    assert assigned_ids([MovingBox(RED, (50, 50), fixed_at(20, 20)), leaves, comes], 30) == {1: {1}, 2: {2}, 3: {2}}
 
 
 def test_similar_objects_visible_together_get_different_ids() -> None:

@@ -1,12 +1,14 @@
-"""Decide which tracklets of a shot are the same object; together they are its appearance in that shot.
+"""Decide which tracklets are one object, from where it comes to where it goes; together they are an appearance.
 
 A tracklet is an unbroken piece of an object's track, see `ObjectState.tracklet`. For any two of a shot there is a
 score, above 0 if they are rather the same object:
 
 - Two in the same frames are the same if they stay near each other, as the parts of a cyclist behind a fence do, and if
   they touch now and then or have similar colors.
-- Two in different frames are the same if they have similar colors. In one light, these miss fewer objects that return
-  than `Identities` does, which recognizes them after a cut.
+- Two of which one goes on where the other ends are the same if they have similar colors: objects that part after
+  touching may have swapped their tracks.
+
+An object that has gone and returns is a new appearance. Only `Identities` recognizes it, as it does for the tracker.
 
 The two groups with the highest score are merged, again and again, until no score is above 0. After each merge the new
 group gets new scores: pieces of two objects that cross may each stay near the other for their short time, but the whole
@@ -260,7 +262,9 @@ def _score(first: _Group, second: _Group) -> float:
     many, few = (first, second) if len(first.tracklets) > len(second.tracklets) else (second, first)
     gap_series = [many.gaps[tracklet] for tracklet in few.tracklets if tracklet in many.gaps]
     if not gap_series:
-        return color_score + _SAME_TRACK_SCORE * bool(first.tracks & second.tracks)
+        if first.tracks & second.tracks:
+            return color_score + _SAME_TRACK_SCORE
+        return -1 if _ends_before(first, second) or _ends_before(second, first) else color_score
     gaps = reduce(lambda merged, series: merged.merge(series, 0), gap_series)
     size = max(first.size, second.size)
     score = _MAX_GAP - float(np.percentile(gaps.values, _PERCENTILE)) / size
@@ -271,6 +275,11 @@ def _score(first: _Group, second: _Group) -> float:
     if gaps.values.min() > _TOUCHING and min(first.area, second.area) >= _MIN_AREA:
         score += min(0, color_score)
     return score
+
+
+def _ends_before(first: _Group, second: _Group) -> bool:
+    """Whether there is a frame without both groups between the end of the first and the start of the second."""
+    return bool(first.places.frames[-1] + 1 < second.places.frames[0])
 
 
 def _score_colors(first: _Group, second: _Group) -> float:

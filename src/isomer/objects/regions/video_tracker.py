@@ -1,7 +1,7 @@
 """Track the objects of a whole video.
 
 Which tracklets are the same object is decided after the last frame. So the labels of all frames are stored on the way,
-at a small size. After a cut, `Identities` recognizes the objects, as it does for the tracker.
+at a small size. `Identities` recognizes the objects that return, also after a cut, as it does for the tracker.
 """
 
 from __future__ import annotations
@@ -75,7 +75,7 @@ class VideoTracker:
         self._frame_times.append(FrameTime(frame.index, frame.time))
 
     def objects(self, read_image: ReadImage | None = None, runtime: Runtime = Runtime()) -> VideoObjects:
-        """Return the objects of all frames so far. They are recognized after a cut only if images can be read."""
+        """Return the objects of all frames so far. One that returns is recognized only if images can be read."""
         identities, appearances = Identities(load_describer(runtime)), self._tracklets.list_appearances()
         groups: dict[int, list[int]] = {}  # tracklets by the ID of their object
         for object_id, appearance in zip(self._identify(appearances, identities, read_image), appearances, strict=True):
@@ -94,15 +94,21 @@ class VideoTracker:
         self, appearances: Sequence[Sequence[int]], identities: Identities, read_image: ReadImage | None
     ) -> list[int]:
         """Return the ID of each appearance."""
-        shots = [list(shot) for _, shot in groupby(appearances, key=lambda group: self._tracklets[group[0]].shot)]
+        extents = list(map(self._measure, appearances))
+        firsts, lasts = [min(extent.areas) for extent in extents], [max(extent.areas) for extent in extents]
+        may_return = min(lasts, default=0) < max(firsts, default=0)
 
-        def arrive(appearance: Sequence[int]) -> Arrival:
-            if len(shots) == 1 or read_image is None:
+        def arrive(number: int) -> Arrival:
+            if not may_return or read_image is None:
                 return _UNSEEN
-            best = self._measure(appearance).best
-            return Arrival(read_image(best), self._draw(appearance, best))
+            best = extents[number].best
+            return Arrival(read_image(best), self._draw(appearances[number], best))
 
-        return [object_id for shot in shots for object_id in identities.recognize(list(map(arrive, shot)))]
+        ids: list[int] = []
+        for first, numbers in groupby(range(len(appearances)), key=firsts.__getitem__):
+            present = [object_id for object_id, last in zip(ids, lasts, strict=False) if last >= first]
+            ids += identities.recognize(list(map(arrive, numbers)), present)
+        return ids
 
     def _measure(self, tracklets: Sequence[int]) -> _Extent:
         areas: dict[int, int] = {}
