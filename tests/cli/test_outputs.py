@@ -95,9 +95,8 @@ def test_times_without_a_unit_get_a_hint_that_they_are_frame_indices(
 @pytest.mark.parametrize(
     ("words", "remedies"),
     [
-        ("clip.mp4", ["--quality best", "isomer objects clip.mp4"]),
-        ("clip.mp4 --quality best", ["isomer objects clip.mp4"]),
-        ("clip.mp4 --keep 1", ["--quality best"]),
+        ("clip.mp4", ["isomer correct clip.mp4 --add", "isomer objects clip.mp4"]),
+        ("clip.mp4 --keep 1", ["isomer correct clip.mp4 --add"]),
         ("clip.mp4 --at 0.3,0.7@0", []),
         ("clip.isomer.json", ["isomer correct clip.isomer.json --add"]),
     ],

@@ -86,10 +86,7 @@ def _print_remedies(arguments: argparse.Namespace, options: VideoOptions) -> Non
         options = read_project(arguments.input).completed(options)  # it may select objects
     if options.hiding and not (arguments.at or options.keep or options.drop):
         print_next_step(arguments, "only the main object is hidden; to hide everybody, add --keep all")
-    elif is_project(arguments.input):
+    elif is_project(arguments.input) or not (arguments.at or options.uses_detector or is_input_pipe(arguments.input)):
         print_next_step(arguments, "parts missing? click them", "isomer", "correct", arguments.input, "--add", "X,Y@T")
-    elif not (arguments.at or options.uses_detector):
-        if options.quality != "best":
-            print_next_step(arguments, "parts missing? add --quality best, which takes several times as long")
-        if not (options.needs_ids or is_input_pipe(arguments.input)):
+        if not (is_project(arguments.input) or options.needs_ids):
             print_next_step(arguments, "wrong object? list them", "isomer", "objects", arguments.input)

@@ -51,6 +51,7 @@ from isomer.system.files import FileTransaction, report_write_errors
 from isomer.system.fingerprint import fingerprint
 from isomer.system.progress import show_progress
 from isomer.system.spool import Spool
+from isomer.system.steps import CORRECTING, plan
 from isomer.system.stored_formats import PROJECT
 
 _log = logging.getLogger(__name__)
@@ -434,6 +435,7 @@ def apply_corrections(
             if new is not None and number >= new:
                 _check_object_id(correction.object_id, results)
             finish_tracking(session)  # each step is whole, so undoing a later one needs no network
+            plan(CORRECTING, None)  # its frames are known only once it is read
             session.add(correction)
         finish_tracking(session)
     return results

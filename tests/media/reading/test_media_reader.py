@@ -267,9 +267,9 @@ def test_images_and_audio_files_are_refused_as_videos(tmp_path: Path, name: str)
             samples.sample_rate = 16_000
             file.mux(stream.encode(samples))
             file.mux(stream.encode(None))
-    assert "an image, audio or the like; give a video" in refusal_message(path)
+    assert "audio, a playlist or the like; give a video" in refusal_message(path)
     disguised = path.rename(tmp_path / "clip.mp4")
-    assert "an image, audio or the like; give a video" in refusal_message(disguised)
+    assert "audio, a playlist or the like; give a video" in refusal_message(disguised)
 
 
 def test_an_encrypted_video_is_reported_as_encrypted(tmp_path: Path) -> None:

@@ -49,7 +49,7 @@ def open_container(path: Path, max_pixels: int) -> InputContainer:
     except (av.error.FFmpegError, OSError) as error:
         if error.errno == errno.EINVAL and not pipe:  # FFmpeg recognizes the file, but its format is not allowed
             raise InputError(
-                f"{path}: not a video, but an image, audio or the like; give a video or a folder of images"
+                f"{path}: not a video, but an image, audio, a playlist or the like; give a video or a folder of images"
             ) from error
         if isinstance(error, PermissionError):
             raise InputError(f"{path}: cannot be read ({error.strerror}); check its permissions") from error
