@@ -142,6 +142,7 @@ export class FrameReader {
   }
 
   close() {
+    this.isClosed = true;
     this.onClose();
     discard(this.video);
   }
@@ -152,6 +153,7 @@ export class FrameReader {
     video.currentTime = middleOf(times, index, video.duration);
     await once(video, "seeked");
     for (let attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+      if (this.isClosed) return null; // nobody waits for the picture, so nobody would close it
       const picture = copyPicture(video);
       const isOfOtherFrame = picture?.timestamp && frameAt(times, picture.timestamp / 1e6) !== index;
       if (picture && !isOfOtherFrame) return picture;

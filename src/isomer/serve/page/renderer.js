@@ -103,6 +103,7 @@ export class Renderer {
     [this.frame, this.moved] = [0, 1].map(() => document.createElement("canvas").getContext("2d", { willReadFrequently: true }));
     this.copy = this.frame; // one of the two, as `place` has left it
     this.opacity = null; // of the adjusted mask, if there are adjustments
+    this.drawn = null; // the last look of `draw` as text, while the frame is the same
     const gl = canvas.getContext("webgl", { preserveDrawingBuffer: true }); // so that "save image as" has an image
     this.isSupported = gl !== null;
     if (this.isSupported) this.#prepare(gl);
@@ -135,6 +136,7 @@ export class Renderer {
     const { canvas } = this.frame;
     if (this.placed === JSON.stringify(placement) || !canvas.width) return;
     this.placed = JSON.stringify(placement);
+    this.drawn = null;
     this.copy = placement ? this.moved : this.frame;
     if (placement) {
       const scale = Math.min(1, Math.max(canvas.width, canvas.height / 2, MIN_SIDE) / Math.max(...placement.size));
@@ -153,6 +155,7 @@ export class Renderer {
   /** Show nothing until the next frame. */
   clear() {
     this.frame.canvas.width = this.moved.canvas.width = this.canvas.width = 0;
+    this.drawn = null;
   }
 
   /**
@@ -164,8 +167,9 @@ export class Renderer {
    * lets the rest of the frame shine through. `area` is the box inside the bars, and `replacesBars` puts the background
    * in their place.
    */
-  draw({ view, mask, layers, background, behind, cutout, showsRest, area, replacesBars }) {
-    if (!this.isSupported || !this.width) return;
+  draw(look) {
+    if (!this.isSupported || !this.width || this.#isDrawn(look)) return;
+    const { view, mask, layers, background, behind, cutout, showsRest, area, replacesBars } = look;
     const { gl, uniforms, width, height } = this;
     const isCutout = view === "cutout";
     const [outline, hidesObject] = isCutout ? [layers.outline, layers.hidesObject] : [null, false];
@@ -223,6 +227,14 @@ export class Renderer {
     const row = Math.min(this.height - 1, Math.floor(y * this.height));
     if (this.opacity) return this.opacity[row * this.width + column] > (isOpaque ? 204 : 127);
     return this.copy.getImageData(column, this.height + row, 1, 1).data[0] / 255 >= this.threshold + (isOpaque ? 0.15 : 0);
+  }
+
+  /** Whether the canvas has a look already. Without a graphics card, drawing it again would hold up the page. */
+  #isDrawn(look) {
+    const hasImages = look.behind || look.cutout || typeof look.background !== "string"; // whose pixels may have changed
+    const earlier = this.drawn;
+    this.drawn = hasImages ? null : JSON.stringify(look);
+    return !hasImages && this.drawn === earlier;
   }
 
   /** Bars do not move with the object, so copy them from the frame. */

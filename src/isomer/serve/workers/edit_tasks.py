@@ -29,7 +29,7 @@ from isomer.pipeline.results import Results
 from isomer.pipeline.results.history import has_listed
 from isomer.pipeline.results.job import job_results
 from isomer.serve.options import Limits
-from isomer.serve.workers.preview import encode_picture, start_rendering
+from isomer.serve.workers.preview import encode_picture, reduce_frame, start_rendering
 from isomer.serve.workers.source import open_upload
 from isomer.system.recorded_warnings import capture_warnings
 
@@ -150,7 +150,7 @@ def render_provisionally(job: EditedJob, position: int) -> bytes:
     frame, results = _correct_alone(job, position)
     source = open_upload(job.folder, job.limits)
     with results:
-        return encode_picture(start_rendering(source, results, VideoOptions())(frame, 0), source)
+        return encode_picture(start_rendering(results, VideoOptions())(reduce_frame(frame, source), 0))
 
 
 def close(folder: Path) -> None:

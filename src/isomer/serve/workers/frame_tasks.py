@@ -27,7 +27,7 @@ from isomer.pipeline.outputs import refine_results, select_maps
 from isomer.pipeline.results import Results
 from isomer.pipeline.results.job import job_results
 from isomer.serve.options import Limits
-from isomer.serve.workers.preview import encode_picture, open_preview, preview_size, start_rendering
+from isomer.serve.workers.preview import encode_picture, open_preview, preview_size, read_preview_frame, start_rendering
 from isomer.serve.workers.search import open_results
 from isomer.serve.workers.source import open_upload, read_crop
 
@@ -36,9 +36,8 @@ _THUMBNAIL_HEIGHT = 72  # pixels
 
 def render_picture(folder: Path, limits: Limits, position: int, options: VideoOptions) -> bytes:
     """Return a picture of the preview with the masks as they are now, JPEG."""
-    source, results = open_upload(folder, limits), open_results(folder, options)
-    [frame] = open_preview(folder).frames({position})
-    return encode_picture(start_rendering(source, results, options)(frame, position), source)
+    render = start_rendering(open_results(folder, options), options)
+    return encode_picture(render(read_preview_frame(folder, position), position))
 
 
 def render_cutout(folder: Path, limits: Limits, position: int, options: VideoOptions) -> bytes:

@@ -16,7 +16,6 @@ from fractions import Fraction
 from functools import cache, lru_cache, partial
 from itertools import groupby, starmap
 from pathlib import Path
-from typing import TypeVar
 
 import av
 import cv2
@@ -46,8 +45,6 @@ from isomer.system.files import FileTransaction, atomic_path, discard
 from isomer.system.prefetch import Stages
 from isomer.system.steps import WRITING, advance
 
-_Number = TypeVar("_Number", np.uint8, np.float32)
-
 _MAX_PIXELS = 960 * 540  # maximum number of pixels of a frame in the preview
 _KEY_FRAME_INTERVAL = 12  # maximum distance of key frames in the video, for quick seeking
 _MAX_PICTURES = 2000  # number of the newest frames that a running job keeps as JPEG, about 100 kB each
@@ -75,9 +72,9 @@ def create_preview(folder: Path, source: Source, results: Results) -> Iterator[C
 
     def add(frame: Frame) -> None:
         values = results.main_maps[len(times)]
-        segmented = _load_refiner("refined")(_reduce(frame, source), values, results.read_hair(len(times)))
+        segmented = _load_refiner("refined")(reduce_frame(frame, source), values, results.read_hair(len(times)))
         writer.write(segmented)
-        picture_path(folder, len(times)).write_bytes(encode_picture(segmented, source))
+        picture_path(folder, len(times)).write_bytes(encode_picture(segmented))
         discard(picture_path(folder, len(times) - _MAX_PICTURES))  # a client may be reading it
         times.append(frame.time)
         checksums.append(_checksum(values))
@@ -96,7 +93,7 @@ def write_preview(
     """Write the preview of a job with its corrections, with selected objects, or with other edges."""
     maps = select_maps(results, options)
     changed = _find_changed(folder, maps) if options.edges == VideoOptions.edges else range(len(maps))
-    render = start_rendering(source, results, options)
+    render = start_rendering(results, options)
     open_preview(folder).write_changed(path, source, changed, lambda frame: render(frame, frame.index), report)
 
 
@@ -115,9 +112,16 @@ def open_preview(folder: Path) -> Preview:
     return Preview(folder / PREVIEW_VIDEO)
 
 
-def encode_picture(frame: SegmentedFrame, source: Source) -> bytes:
-    """Return a picture of the preview as JPEG."""
-    return encode_image(_stack_with_map(frame, source), ".jpg")
+@lru_cache(maxsize=1)  # each correction asks for the same one again
+def read_preview_frame(folder: Path, position: int) -> Frame:
+    """Return a frame of the preview of a finished job."""
+    [frame] = open_preview(folder).frames({position})
+    return frame
+
+
+def encode_picture(frame: SegmentedFrame) -> bytes:
+    """Return a frame of the preview's size above its map, as JPEG."""
+    return encode_image(_stack_with_map(frame), ".jpg")
 
 
 def _create_format(source: Source, has_audio: bool = True) -> OutputFormat:
@@ -133,18 +137,16 @@ def _create_format(source: Source, has_audio: bool = True) -> OutputFormat:
         return open_h264(path, preview, transaction, crf="22", g=str(_KEY_FRAME_INTERVAL), bf="0")
 
     return OutputFormat(
-        lambda frame, _: _stack_with_map(frame, source),
+        lambda frame, _: _stack_with_map(frame),
         open_writer,
         "_preview.mp4",
         "H.264 video, each frame above its map",
     )
 
 
-def _stack_with_map(frame: SegmentedFrame, source: Source) -> NDArray[np.uint8]:
-    """Return a picture of the preview."""
-    size = preview_size(source)
-    values = probability_to_uint8(_resize(frame.probability, size))
-    return np.vstack((_resize(frame.image, size), cv2.cvtColor(values, cv2.COLOR_GRAY2RGB)))
+def _stack_with_map(frame: SegmentedFrame) -> NDArray[np.uint8]:
+    values = probability_to_uint8(frame.probability)
+    return np.vstack((frame.image, cv2.cvtColor(values, cv2.COLOR_GRAY2RGB)))
 
 
 def preview_size(source: Source) -> tuple[int, int]:
@@ -154,19 +156,20 @@ def preview_size(source: Source) -> tuple[int, int]:
     return max(2, round(width * scale / 2) * 2), max(2, round(height * scale / 2) * 2)
 
 
-def start_rendering(source: Source, results: Results, options: VideoOptions) -> Callable[[Frame, int], SegmentedFrame]:
-    """Return a function that segments the frame at a position in the preview's size, never with a matte."""
+def start_rendering(results: Results, options: VideoOptions) -> Callable[[Frame, int], SegmentedFrame]:
+    """Return a function that segments a frame of the preview's size at a position, never with a matte."""
     refiner = _load_refiner("map" if options.edges == "map" else "refined")
     add_patches = PatchedEdges(results, partial(select_maps, results, options), refiner)
 
     def render(frame: Frame, position: int) -> SegmentedFrame:
-        unpatched = refiner(_reduce(frame, source), add_patches.unpatched_maps[position], results.read_hair(position))
+        unpatched = refiner(frame, add_patches.unpatched_maps[position], results.read_hair(position))
         return add_patches(unpatched, position)
 
     return render
 
 
-def _reduce(frame: Frame, source: Source) -> Frame:
+def reduce_frame(frame: Frame, source: Source) -> Frame:
+    """Return a frame of the video in the size of the preview."""
     return frame.replace(image=frame.decoded.resize(preview_size(source)), load_image16=None)
 
 
@@ -272,7 +275,3 @@ class Preview:
 def _read_packets(container: InputContainer) -> Iterator[Packet[VideoStream]]:
     """Yield the video packets of a preview, one per frame."""
     return (packet for packet in container.demux(container.streams.video[0]) if packet.size)
-
-
-def _resize(image: NDArray[_Number], size: tuple[int, int]) -> NDArray[_Number]:
-    return cv2.resize(image, size, interpolation=cv2.INTER_AREA).astype(image.dtype, copy=False)
