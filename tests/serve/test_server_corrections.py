@@ -255,6 +255,15 @@ def test_corrections_survive_a_restart(start: Start, clip: Path, tmp_path: Path)
 
 
 @pytest.mark.heavy
+def test_large_corrections_reach_their_limit_sooner(start: Start, clip: Path) -> None:
+    set_limits(correction_bytes_per_job=1500)
+    client = start(workers.segment_bright, session=workers.Eraser)
+    address = f"/v1/jobs/{wait(client, submit(client, clip))['id']}/corrections"
+    large, small = ({"frame": 1, "add": [[0.25, 0.5]] * count} for count in (64, 1))
+    assert [client.post(address, json=each).status_code for each in (large, large, small)] == [201, 422, 201]
+
+
+@pytest.mark.heavy
 def test_concurrent_corrections_are_kept_up_to_the_limit(start: Start, clip: Path) -> None:
     set_limits(corrections_per_job=12)
     client = start(workers.segment_bright, session=workers.Eraser)

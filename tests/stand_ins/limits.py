@@ -11,6 +11,7 @@ _CONSTANTS = {
     "stored_edges_bytes": "isomer.pipeline.storage.stored_edges._MAX_BYTES",
     "compiled_networks_bytes": "isomer.runtime.cache.MAX_BYTES",
     "corrections_per_job": "isomer.serve.jobs.CORRECTIONS",
+    "correction_bytes_per_job": "isomer.serve.jobs.CORRECTION_BYTES",
     "frames_read_at_once": "isomer.flow.shot._BLOCK",
     "frames_between_restarts": "isomer.objects.tracking.tracked_frames.RESTART_INTERVAL",
     "motion_between_key_frames": "isomer.flow.key_frames.MAX_MOTION",

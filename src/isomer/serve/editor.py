@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import json
 import logging
 from collections.abc import Callable
 from contextlib import suppress
@@ -15,7 +16,7 @@ from isomer.options import VideoOptions
 from isomer.pipeline.results.history import check_number
 from isomer.serve.errors import ConflictError, OutdatedError
 from isomer.serve.job_store import JobStore
-from isomer.serve.jobs import CORRECTIONS, Job, JobState
+from isomer.serve.jobs import CORRECTION_BYTES, CORRECTIONS, Job, JobState
 from isomer.serve.log import log_event
 from isomer.serve.workers import edit_tasks
 from isomer.serve.workers.worker_process import WorkerError, WorkerProcess
@@ -54,8 +55,9 @@ class Editor:
         """Add a correction, as `isomer.serve.routes.corrections.receive_correction` returns it."""
         job.check_frame(correction["frame"])
         async with self._turn:
-            if len(job.corrections) >= CORRECTIONS:
-                raise InputError(f"correction: the job has {CORRECTIONS}, and takes no more; undo some")
+            count = len(job.corrections)
+            if count >= CORRECTIONS or len(json.dumps([*job.corrections, correction])) > CORRECTION_BYTES:
+                raise InputError(f"correction: the job has {count}, and takes no more; undo some")
             if correction.pop("new_object", False):
                 if job.state is not JobState.done:
                     raise ConflictError("the job is running, so its objects have no IDs yet; wait until it is done")

@@ -32,8 +32,8 @@ PREVIEW_VIDEO, CHECKSUMS, TIMES = "preview/video.mp4", "preview/checksums.json",
 NEEDED_TO_RESUME = RECORD, RANGE, PROJECT_FILES, BACKGROUNDS, WORK, "preview", "video", "frames"
 """What stays in the folder of an unfinished job when the server restarts."""
 
-CORRECTIONS = 200
-"""Maximum number of corrections of a job."""
+CORRECTIONS, CORRECTION_BYTES = 1000, 50 * 2**20
+"""Maximum number of a job's corrections, and of their bytes as JSON. With these, its project file can be read."""
 
 UPLOADED = "upload"
 """Prefix of the IDs of uploaded backgrounds."""

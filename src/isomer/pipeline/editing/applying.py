@@ -75,9 +75,9 @@ class _CorrectionReader:
         results = workspace.results
         self._workspace, self._correction = workspace, correction
         self._position, self._step = results.position_of(correction.frame), len(results.steps)
-        targets = [Target.from_dict(target) for step in results.steps for target in step.targets or ()]
+        targets = [target for step in results.steps for target in step.targets or ()]  # as JSON: masks take time
         used_ids = [obj.id for step in results.steps for obj in step.objects]
-        used_ids += [max(target.object_id, target.rest_id) for target in targets]
+        used_ids += [max(target["object_id"], target["rest_id"]) for target in targets]
         self._free_id = 1 + max(used_ids, default=0)  # a correction adds one object at most
         self._takes = bool(correction.select and correction.object_id)
 

@@ -119,9 +119,9 @@ def keep_listed(results: Results, listed: Sequence[Correction]) -> int:
     The rest of the list has no steps yet, or has been edited. It has to be applied.
     """
     for number, correction in enumerate(listed, start=1):
-        matches = [_has_marks(step, correction) for step in results.steps[number:]]
-        if any(matches):
-            for _ in range(matches.index(True)):
+        matches = (count for count, step in enumerate(results.steps[number:]) if _has_marks(step, correction))
+        if (unlisted := next(matches, None)) is not None:
+            for _ in range(unlisted):
                 delete_step(results, number)
         else:
             _undo_until(results, number - 1)

@@ -18,7 +18,7 @@ from isomer.pipeline.results import Results
 from isomer.pipeline.results.job import job_results
 from isomer.pipeline.results.project import SUFFIX, default_project_path, read_project, save_project
 from isomer.pipeline.results.project_video import is_same_video
-from isomer.serve.jobs import CORRECTIONS, PROJECT_FILES, RANGE
+from isomer.serve.jobs import PROJECT_FILES, RANGE
 from isomer.serve.options import Limits
 from isomer.serve.workers.source import open_upload, read_stated
 from isomer.system.files import discard, retry_while_open
@@ -53,8 +53,6 @@ def check_project(folder: Path, limits: Limits) -> VideoOptions:
     project = read_project(folder / _PROJECT)
     if not ((folder / "video").exists() and is_same_video(folder / "video", project.sample)):
         raise InputError("video: not the video of this project; choose the original file")
-    if len(project.corrections) > CORRECTIONS:
-        raise InputError(f"project: has more than {CORRECTIONS} corrections; go on with isomer correct")
     options, times = project.options, project.frame_times
     stated: dict[str, Any] = {name: value for name in ("fps", "crop") if (value := getattr(options, name))}
     if (options.start, options.end, options.stride) != (None, None, 1):
