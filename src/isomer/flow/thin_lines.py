@@ -22,6 +22,7 @@ _MAX_BREAK, _MAX_START = 5, 8  # pixels that may be missing in a line, and betwe
 _CLEAR, _FAINT = 0.85, 0.6  # fraction of its length on which a line shows
 _FLANK, _MAX_CLUTTER = (5, 10), 0.08  # pixels beside a clear line, and the fraction of them that may look like lines
 _GROUND = 0.7  # fraction of the object's height below which lines are shadows, ripples and marks on the floor
+_FAST, _ALONG = 4, np.radians(15)  # pixels per frame from which the backdrop blurs, and the angle of its streaks
 
 
 class Line(NamedTuple):
@@ -55,15 +56,27 @@ def find_lines(frames: FrameWindow, position: int, others: Sequence[int], mask: 
 
     rows, needed = np.flatnonzero(inside.any(1)), max(_MIN_LENGTH * unit, _MIN_PIXELS)
     ground, corner, lines = rows[0] + _GROUND * np.ptp(rows), np.array([window[1].start, window[0].start]), []
+    drift = _measure_drift(frames, position, others[0], mask.shape)
     segments = cv2.HoughLinesP(ridges, 1, np.pi / 360, int(_FAINT * needed / 2), None, needed / 2, _MAX_BREAK)
     for segment in np.reshape(() if segments is None else segments, (-1, 2, 2)):
         start, end = sorted(segment, key=lambda point: float(distance[point[1], point[0]]))
         near, far, length = distance[start[1], start[0]], distance[end[1], end[0]], np.hypot(*(end - start))
         shown, clutter, pixels = _read_along(ridges, start, end)
-        if far - near > length / 2 and start[1] < ground and shown > _FAINT:
+        if far - near > length / 2 and start[1] < ground and shown > _FAINT and not _is_streak(end - start, drift):
             is_clear = near < _MAX_START and length > needed and shown > _CLEAR and clutter < _MAX_CLUTTER
             lines.append(Line(start + corner, end + corner, pixels + corner, bool(is_clear)))
     return lines
+
+
+def _measure_drift(frames: FrameWindow, position: int, other: int, shape: tuple[int, ...]) -> complex:
+    """Return by how many pixels of a map most of a frame moves toward another, per frame."""
+    flow = frames.link(position, other).flow
+    return complex(*np.median(flow, (0, 1))) * shape[1] / flow.shape[1] / abs(other - position)
+
+
+def _is_streak(direction: NDArray[np.intp], drift: complex) -> bool:
+    """Whether a line runs along the way of a fast backdrop, whose blur turns each speck into such a line."""
+    return bool(abs(drift) > _FAST and abs(np.sin(np.angle(complex(*direction) / drift))) < np.sin(_ALONG))
 
 
 def _align_backdrops(

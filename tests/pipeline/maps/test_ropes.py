@@ -6,6 +6,7 @@ import pytest
 from drawn_objects import RED, MovingBox, render_boxes
 
 from isomer.masks import probability_to_uint8
+from isomer.media import Frame
 from isomer.objects.frame_maps import FrameMaps
 from isomer.pipeline.maps.ropes import add_ropes
 
@@ -47,6 +48,20 @@ def test_a_rope_is_in_every_frame_and_nothing_else_changes():
 def test_other_lines_are_left_out(find_line):
     maps, _ = draw_scene(find_line)
     assert all(np.array_equal(a.values, b.values) for a, b in zip(maps, add_ropes(maps), strict=True))
+
+
+@pytest.mark.parametrize(("end", "is_kept"), [((40, 100), False), ((70, 20), True)], ids=["along", "across"])
+def test_a_line_along_the_way_of_a_fast_backdrop_is_taken_for_its_blur(end, is_kept):
+    noise = cv2.GaussianBlur(np.random.default_rng(0).normal(size=(192, 520)).astype(np.float32), (0, 0), 4)
+    backdrop = np.uint8(np.clip(110 + 25 * noise / noise.std(), 0, 200))
+    values, maps = np.zeros((192, 320), np.uint8), []
+    values[90:160, 130:180] = 255
+    for n in range(16):
+        image, shift = cv2.cvtColor(backdrop[:, 8 * n : 8 * n + 320], cv2.COLOR_GRAY2RGB), 3 * n - 20
+        cv2.line(image, (135, 120 + shift), (end[0], end[1] + 20 + shift), (255, 255, 255), 2)
+        image[values > 0] = RED
+        maps.append(FrameMaps(Frame(n, image, n / 24, ""), values, values))
+    assert any((after.values > values).any() for after in add_ropes(maps)) == is_kept
 
 
 def test_a_rope_that_comes_late_is_there_from_its_first_frame():
