@@ -96,6 +96,22 @@ def test_best_has_the_objects_of_the_default(color_sam):
 
 
 @pytest.mark.heavy
+@pytest.mark.parametrize(("vote", "is_kept"), [(1, True), (0, False)], ids=["a bat", "the road in a wheel"])
+def test_best_loses_a_small_part_of_the_default_only_if_the_votes_lack_it(color_sam, vote, is_kept):
+    encode = color_sam.encode
+
+    def tell_colors_apart_only_with_more_pixels(image, side=448):
+        features = encode(image, side)
+        return features if side > 448 else features._replace(fine=np.minimum(features.fine, 1))
+
+    part = MovingBox(BLUE, (26, 26), lambda n: (120 + 3 * n, 80) if n > 5 else None)
+    images, truths = render([MovingBox(RED, (90, 120), lambda n: (30 + 3 * n, 40)), part], 40)
+    color_sam.encode = tell_colors_apart_only_with_more_pixels
+    masks = segment(images, Doubting(vote, vote), quality="best")
+    assert (masks[20:][truths[20:] == 2].mean() > 0.6) == is_kept
+
+
+@pytest.mark.heavy
 def test_best_does_not_keep_what_only_its_finer_close_ups_take_for_the_object(color_sam):
     encode = color_sam.encode
 

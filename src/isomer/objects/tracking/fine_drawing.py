@@ -9,8 +9,9 @@ from __future__ import annotations
 from itertools import pairwise
 
 from isomer.flow.frame_window import FrameWindow
-from isomer.masks import iou
-from isomer.objects.rules import RULES
+from isomer.masks import Mask, Probability, iou
+from isomer.objects.geometry import coverage, measure_thickness
+from isomer.objects.rules import RULES, TRACKING
 from isomer.objects.tracking.budget import Budget
 from isomer.objects.tracking.group import ObjectGroup
 from isomer.objects.tracking.key_schedule import choose_pace
@@ -20,6 +21,7 @@ from isomer.options import QualityPreset
 from isomer.runtime.networks.sam2 import SIDE_STEP, Sam2
 
 _MEMORIES = 3  # recent key frames by which a twin is found
+_MIN_PART, _SURE = 0.015, 0.97  # a part that a twin may not lose: its thickness by the diagonal, and its probability
 
 
 def choose_side(preset: QualityPreset) -> int:
@@ -111,7 +113,7 @@ class FineDrawing:
                 self._keys.append(position)
                 on_the_way.append(position)
         coarse = group.tracker.unite(group.tracks, target)
-        self.tracker.advance(twins, self._keys[-1], target, coarse > 0.5, vote=group.votes.get(target))
+        self.tracker.advance(twins, self._keys[-1], target, coarse > 0.5, vote=group.votes.peek(target))
         self._keys.append(target)
 
         # If a twin has gone astray, it is not known since when, and it would do so again.
@@ -148,7 +150,7 @@ class FineDrawing:
         logits = coarse
         if (coarse > 0).any() and position not in self._group.prompted:
             outlined = close_up.outline(coarse)
-            if iou(outlined > 0, coarse > 0) >= RULES.same_mask:
+            if self._agree(outlined > 0, track.read_map(position), position):
                 logits = outlined
         new = self.tracker.begin_in(close_up, position, logits)
         twin = self.twins.setdefault(track, new)
@@ -162,5 +164,18 @@ class FineDrawing:
 
     def _have_same_mask(self, position: int) -> bool:
         fine = self.tracker.unite(list(self.twins.values()), position) > 0.5
-        coarse = self._group.tracker.unite(self._group.tracks, position) > 0.5
-        return not (fine | coarse).any() or iou(fine, coarse) >= RULES.same_mask
+        return self._agree(fine, self._group.tracker.unite(self._group.tracks, position), position)
+
+    def _agree(self, fine: Mask, coarse: Probability, position: int) -> bool:
+        """Whether a fine mask shows what a coarse map does in one of the group's key frames.
+
+        With more pixels, SAM 2 leaves out the road in a wheel, but also the bat of a player. The vote tells them apart,
+        unless it does not show the object at all.
+        """
+        expected, shown = coarse > 0.5, self._group.votes.peek(position) > 0.5
+        if coverage(shown, expected) >= TRACKING.min_support:
+            expected &= fine | shown
+        if not (fine | expected).any():
+            return True
+        lost_part = expected & (coarse > _SURE) & ~fine
+        return iou(fine, expected) >= RULES.same_mask and measure_thickness(lost_part) <= _MIN_PART

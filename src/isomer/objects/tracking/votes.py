@@ -62,6 +62,10 @@ class Votes:
         """Return the map of a key frame if the proposer has run on it."""
         return self._maps.get(position)
 
+    def peek(self, position: int) -> Probability:
+        """Return the map of a key frame, without making it a vote that the choice of objects would count."""
+        return self._maps[position] if position in self._maps else self._propose(position, is_mirrored=False)
+
     def add_key(self, position: int, propose: Propose, is_calm: bool = False) -> None:
         """Add a key frame. In a calm one, nothing has changed beside the objects since the last."""
         if is_calm and self.keys[-1] not in self._needless:
