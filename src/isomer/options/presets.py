@@ -39,6 +39,6 @@ class QualityPreset:
 QUALITY_PRESETS = {
     "fast": QualityPreset(size=256, detail=192, tracking=0),
     "default": QualityPreset(),
-    "best": QualityPreset(key_detail=0.15, is_fine=True, has_ropes=True),
+    "best": QualityPreset(key_detail=0.35, is_fine=True, has_ropes=True),
 }
 """Presets from fast to accurate; the README has their speed and accuracy."""
