@@ -16,7 +16,7 @@ from isomer.options import VideoOptions
 from isomer.options.option_group import OptionGroup, option
 from isomer.options.output_settings import output_settings
 
-# Options that do not change the outputs, and the quality preset, whose values are listed one by one.
+# Options that do not change the outputs.
 _NOT_IN_OUTPUTS = ("backend", "device", "batch", "ahead", "max_pixels", "reuse", "shard")
 
 
