@@ -71,7 +71,8 @@ def find_lines(frames: FrameWindow, position: int, others: Sequence[int], mask: 
 def _measure_drift(frames: FrameWindow, position: int, other: int, shape: tuple[int, ...]) -> complex:
     """Return by how many pixels of a map most of a frame moves toward another, per frame."""
     flow = frames.link(position, other).flow
-    return complex(*np.median(flow, (0, 1))) * shape[1] / flow.shape[1] / abs(other - position)
+    right, down = np.median(flow, (0, 1)) * shape[1] / flow.shape[1] / abs(other - position)
+    return complex(right, down)
 
 
 def _is_streak(direction: NDArray[np.intp], drift: complex) -> bool:
