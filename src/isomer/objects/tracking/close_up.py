@@ -17,6 +17,8 @@ from isomer.runtime.networks.sam2 import SIDE, Memory, PointKind, Proposal, Sam2
 
 CERTAIN = np.float32(10)
 """Logit of a pixel that certainly is on the object."""
+MAX_SAY = 3
+"""Logit up to which one mask counts among several, so that it cannot outweigh what the others are sure of."""
 WHOLE_FRAME: Box = (0.0, 0.0, 1.0, 1.0)
 _CORNERS = PointKind.TOP_LEFT, PointKind.BOTTOM_RIGHT
 _MARGIN = 0.2  # space around the object, as a fraction of its longer side

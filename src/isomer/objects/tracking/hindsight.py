@@ -13,10 +13,10 @@ import numpy as np
 from isomer.flow.frame_window import FrameWindow
 from isomer.flow.warp import carry_map, resize_map
 from isomer.masks import Logits
+from isomer.objects.tracking.close_up import MAX_SAY
 
 _LATER_KEYS = 4  # number of later key frames that have a say in one
 _WEIGHT = 3  # of a later key frame, as a multiple of that of an earlier one, which SAM 2 has in its memory already
-_LIMIT = 3  # of the logits of a later key frame, so that it cannot outweigh what SAM 2 is sure of
 
 
 class Hindsight:
@@ -38,7 +38,7 @@ class Hindsight:
         for later, position in pairwise(reversed(visible)):
             flow, confidence, _ = self._frames.link(position, later)
             weight = self._weight * resize_map(confidence, *own.shape)
-            joint = logits[position] + weight * carry_map(joint, flow).clip(-_LIMIT, _LIMIT)
+            joint = logits[position] + weight * carry_map(joint, flow).clip(-MAX_SAY, MAX_SAY)
         # The surer of both counts. If logits of the right sign just stayed, the old outline would show as a thin line.
         revised = np.where(joint > 0, np.maximum(own, joint / 2), np.minimum(own, joint / 2))
         return np.asarray(np.maximum(own, revised) if self._only_adds else revised, np.float32)

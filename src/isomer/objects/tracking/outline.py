@@ -21,13 +21,12 @@ from isomer.objects.geometry import (
     subtract,
 )
 from isomer.objects.rules import RULES, TRACKING
-from isomer.objects.tracking.close_up import CERTAIN, Candidate, CloseUp
+from isomer.objects.tracking.close_up import CERTAIN, MAX_SAY, Candidate, CloseUp
 from isomer.objects.tracking.wholes import Proposals, Whole
 
 _FRINGE = 0.012  # fraction of the diagonal; thinner parts of a map are mostly fringes of the objects
 _SMALL_FRINGE = 0.2  # the same for small objects, as a fraction of the square root of their area
 _PLAIN = 0.96  # IoU of a mask and a map from which on they draw a region alike
-_MAX_VOTE = 3  # logit up to which one mask counts in a mean, so that it cannot outweigh all others
 _MAP_WEIGHT = 1.0  # logit that a map adds to that mean
 _UNDECIDED = 0.9  # size of a logit below which SAM 2 is undecided
 _SUPPORT_WEIGHT = 1.5  # of a mask's support in its score
@@ -115,9 +114,9 @@ def _merge_alike(best: Candidate, candidates: Sequence[Candidate], shown: Mask) 
     They differ in a foot or a strip of the floor, and which of them scores best is a matter of chance.
     """
     alike = [other.logits for other in candidates if iou(other.mask, best.mask) >= RULES.same_mask] or [best.logits]
-    votes = np.mean(np.clip(alike, -_MAX_VOTE, _MAX_VOTE), 0) + _MAP_WEIGHT * shown
-    is_certain = np.min(np.abs(alike), 0) >= _MAX_VOTE
-    return np.asarray(np.where(is_certain, CERTAIN / _MAX_VOTE * votes, votes), np.float32)
+    votes = np.mean(np.clip(alike, -MAX_SAY, MAX_SAY), 0) + _MAP_WEIGHT * shown
+    is_certain = np.min(np.abs(alike), 0) >= MAX_SAY
+    return np.asarray(np.where(is_certain, CERTAIN / MAX_SAY * votes, votes), np.float32)
 
 
 def outline_box(close_up: CloseUp, box: Box, add: Sequence[Point] = (), remove: Sequence[Point] = ()) -> Logits:
