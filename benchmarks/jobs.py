@@ -1,10 +1,10 @@
-"""Processor time of the jobs that users run, through the command, Python and the server, in turn with another version.
+"""Processor time of the jobs that users run, through the command, Python and the server.
 
-    python benchmarks/jobs.py CLIP PRESENTER --photo PHOTO --against OTHER/src [--only JOB ...] [--pairs 3]
+    python benchmarks/jobs.py CLIP PRESENTER --photo PHOTO [--against OTHER/src] [--only JOB ...] [--pairs 3]
 
 CLIP should be a few seconds of 720p. PRESENTER is scaled to HD, and plays to and fro. Each run is a new process and
 includes its start; that of the server ends after the download. Values are medians, and each job first runs once
-unmeasured, unless it is the first run after installing.
+unmeasured, unless it is the first run after installing. With `--against`, another version runs in turn with this one.
 """
 
 from __future__ import annotations
@@ -111,23 +111,27 @@ def main() -> None:
     parser.add_argument("clip", type=Path, help="a short video")
     parser.add_argument("presenter", type=Path, help="a video of a person who talks")
     parser.add_argument("--photo", type=Path, required=True, help="the new background")
-    parser.add_argument("--against", type=Path, required=True, metavar="FOLDER", help="has the other version's package")
+    parser.add_argument("--against", type=Path, metavar="FOLDER", help="has the package of another version")
     parser.add_argument("--only", nargs="+", choices=tuple(JOBS), default=list(JOBS), help="jobs to measure")
-    parser.add_argument("--pairs", type=int, default=3, help="runs of each job in both versions")
+    parser.add_argument("--pairs", type=int, default=3, help="runs of each job in each version")
     parser.add_argument("--frames", type=int, default=288, help="frames of the presenter")
     arguments = parser.parse_args()
-    versions = [sys.executable], ["env", f"PYTHONPATH={arguments.against}", sys.executable]
-    print("| job | processor s | the other version | ratio |\n|" + " --- |" * 4)
+    versions, columns = [[sys.executable]], ["job", "processor s"]
+    if arguments.against:
+        versions.append(["env", f"PYTHONPATH={arguments.against}", sys.executable])
+        columns += ["the other version", "ratio"]
+    print(f"| {' | '.join(columns)} |\n|" + " --- |" * len(columns))
     with tempfile.TemporaryDirectory() as folder:
         inputs = Inputs(arguments.clip, Path(folder, "presenter.mp4"), arguments.photo, Path(folder))
         if any(name.startswith("presenter") for name in arguments.only):
             speed.join_clips([arguments.presenter], arguments.frames, "1920x1080", inputs.presenter)
         for name in arguments.only:
             unmeasured = int(name != "first-run")
-            pairs = [[JOBS[name](python, inputs) for python in versions] for _ in range(unmeasured + arguments.pairs)]
-            ours, theirs = zip(*pairs[unmeasured:], strict=True)
-            ratio = median(first / second for first, second in pairs[unmeasured:])
-            print(f"| {name} | {median(ours):.1f} | {median(theirs):.1f} | {ratio:.2f} |", flush=True)
+            runs = [[JOBS[name](python, inputs) for python in versions] for _ in range(unmeasured + arguments.pairs)]
+            cells = [f"{median(seconds):.1f}" for seconds in zip(*runs[unmeasured:], strict=True)]
+            if arguments.against:
+                cells.append(f"{median(ours / theirs for ours, theirs in runs[unmeasured:]):.2f}")
+            print(f"| {name} | {' | '.join(cells)} |", flush=True)
 
 
 if __name__ == "__main__":
