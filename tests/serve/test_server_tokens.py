@@ -5,12 +5,14 @@ from __future__ import annotations
 import os
 import queue
 import re
+import socket
 import stat
 from collections.abc import Callable
 from pathlib import Path
 from typing import Any
-from urllib.parse import parse_qs, urlsplit
+from urllib.parse import parse_qs, urljoin, urlsplit
 
+import httpx2
 import pytest
 from serving import TestClient, submit, wait
 from stand_ins import temporarily
@@ -18,6 +20,7 @@ from stand_ins.servers import serve_without_network
 from stand_ins.web import open_pages_with
 
 from isomer.cli.main import main
+from isomer.serve.access.browser import open_in_browser
 
 Run = Callable[..., tuple[str, Any]]
 needs_permissions = pytest.mark.skipif(os.name != "posix", reason="Windows has no such permissions")
@@ -65,12 +68,30 @@ def test_a_server_on_loopback_needs_no_token(run: Run) -> None:
     assert (find_token(address), statuses) == (None, [200, 200, 200])
 
 
+def read_redirection(address: str) -> str | None:
+    return httpx2.get(address, trust_env=False).headers.get("location")
+
+
+def test_the_command_line_of_the_browser_leads_to_the_token_only_once() -> None:
+    opened: queue.Queue[str] = queue.Queue()
+    open_pages_with(opened.put)
+    page = "http://127.0.0.1:8000/?token=sesame"
+    open_in_browser(page)
+    address = opened.get()
+    assert "sesame" not in address
+    assert read_redirection(urljoin(address, "/guess")) is None
+    with socket.create_connection(("127.0.0.1", urlsplit(address).port)):  # a spare connection of the browser
+        assert read_redirection(address) == page
+    with pytest.raises(httpx2.TransportError):
+        read_redirection(address)
+
+
 def test_the_demo_opens_its_page_with_a_new_token(run: Run, monkeypatch: pytest.MonkeyPatch) -> None:
     opened: queue.Queue[str] = queue.Queue()
     open_pages_with(opened.put)
     monkeypatch.setenv("ISOMER_TOKEN", " ")  # as good as none
     address, statuses = run("demo")
-    assert (opened.get(), statuses) == (address, [401, 200, 401])
+    assert (read_redirection(opened.get()), statuses) == (address, [401, 200, 401])
     assert find_token(run("demo", "--no-browser")[0]) not in (None, find_token(address))
 
 

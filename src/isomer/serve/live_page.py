@@ -6,7 +6,6 @@ Frames travel as raw RGBA, which on loopback takes less time than any encoder wi
 from __future__ import annotations
 
 import os
-import webbrowser
 from contextlib import suppress
 from functools import partial
 from http import HTTPStatus
@@ -24,6 +23,7 @@ from numpy.typing import NDArray
 from isomer.media import OutputFormat, RenderOptions, SegmentedFrame
 from isomer.media.drawing.cover import NeighborCover
 from isomer.media.drawing.rendering import render_mask, render_overlay, render_probabilities
+from isomer.serve.access.browser import open_in_browser
 from isomer.serve.access.tokens import add_token, is_same_token, load_token, read_token
 from isomer.serve.data_folder import find_data_folder
 from isomer.serve.ports import report_port_errors
@@ -74,7 +74,7 @@ class LivePage:
 
     def open_browser(self) -> None:
         """Open the page in the browser, without waiting for it."""
-        Thread(target=webbrowser.open, args=(self.url,), daemon=True).start()
+        open_in_browser(self.url)
 
     def show(self, frame: SegmentedFrame) -> None:
         """Replace the frame of the page."""

@@ -6,8 +6,6 @@ import asyncio
 import os
 import signal
 import sys
-import threading
-import webbrowser
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from pathlib import Path
@@ -44,6 +42,7 @@ def serve(
     require("the server", "serve", *_PACKAGES)
     import uvicorn
 
+    from isomer.serve.access.browser import open_in_browser
     from isomer.serve.access.connection import create_config
     from isomer.serve.access.guard import LOOPBACK
     from isomer.serve.app import create_app
@@ -71,7 +70,7 @@ def serve(
             # The user's own token outlasts this run, so it stays out of logs.
             print(f"serving on {add_token(origin, new_token)}{others} (Ctrl-C stops)", flush=True)
             if opens_browser:  # it can connect: the socket listens already
-                threading.Thread(target=webbrowser.open, args=(add_token(origin, token),), daemon=True).start()
+                open_in_browser(add_token(origin, token))
             await uvicorn.Server(config).serve(sockets=[bound])
 
         # An exit, unlike the signal, releases the folder and ends with code 0.
