@@ -50,6 +50,14 @@ def test_a_small_doubtful_thing_is_kept_only_if_it_goes_with_its_holder(color_sa
     assert (masks[truths == 2].mean() > 0.5) == is_kept
 
 
+@pytest.mark.parametrize(("last_step", "is_kept"), [(3, False), (20, True)], ids=["nudged once", "moves on"])
+def test_motion_makes_up_for_doubtful_votes_only_if_it_lasts(color_sam, last_step, is_kept):
+    doubtful = MovingBox(BLUE, (60, 90), lambda n: (185 + 3 * min(n, last_step), 55))
+    images, truths = render([MovingBox(RED, (60, 120), lambda n: (20, 30 + n)), doubtful], 20)
+    masks = segment(images, Doubting(0.95, 0.95))
+    assert (masks[truths == 2].mean() > 0.5) == is_kept
+
+
 @pytest.mark.heavy
 @pytest.mark.parametrize("count", [7, 30])
 def test_nobody_is_left_out_of_a_crowd(color_sam, count):

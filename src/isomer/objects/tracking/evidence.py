@@ -7,7 +7,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from functools import cached_property
 from itertools import combinations, pairwise
-from statistics import fmean
+from statistics import fmean, median
 
 import numpy as np
 
@@ -161,8 +161,11 @@ class Evidence:
 
     @property
     def motion(self) -> float:
-        """How clearly it moves by itself in all its votes, from 0 to 1; 1 in a shot of one frame."""
-        return fmean(self._moves.values()) if self._moves else 1.0
+        """How clearly it moves by itself in most of its votes, from 0 to 1; 1 in a shot of one frame.
+
+        A mean would not do, because whoever passes a thing at rest drags its flow along in single frames.
+        """
+        return median(self._moves.values()) if self._moves else 1.0
 
     @property
     def is_lively(self) -> bool:
