@@ -1,4 +1,4 @@
-"""Time, memory and FLOPs of the fusion by CST and SGST, compared with vanilla Transformers in all four stages.
+"""Time, memory and FLOPs of the fusion by CST and SGST, compared with the published code and vanilla attention.
 
 The paper reports 13 times the speed at 512x512 with plain attention, which writes the attention maps to memory; fused
 attention does not. Each measurement runs in a new process, to measure its peak memory.
@@ -7,22 +7,20 @@ attention does not. Each measurement runs in a new process, to measure its peak 
 from __future__ import annotations
 
 import argparse
-import json
 import multiprocessing
 import os
 import statistics
 import sys
 import time
 from concurrent.futures import ProcessPoolExecutor
-from dataclasses import asdict, dataclass
+from dataclasses import dataclass
 from itertools import product
-from pathlib import Path
 
 import torch
 from torch.nn.attention import SDPBackend, sdpa_kernel
 from torch.utils.flop_counter import FlopCounterMode
 
-from isomer.model.config import IsomerConfig
+from isomer.model.config import HeadName, IsomerConfig
 from isomer.model.network import Isomer
 
 KERNELS = {"plain": SDPBackend.MATH, "fused": SDPBackend.FLASH_ATTENTION}
@@ -51,30 +49,26 @@ class Result:
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--encoders", nargs="+", default=["mobilenet_v2", "mit_b0"], help="encoders to measure")
+    parser.add_argument("--encoders", nargs="+", default=["dinov2"], help="encoders to measure")
     parser.add_argument("--sizes", nargs="+", type=int, default=[256, 384, 512], help="input sizes in pixels")
     parser.add_argument("--attentions", nargs="+", choices=KERNELS, default=list(KERNELS), help="attention kernels")
     parser.add_argument("--device", default="cpu", help="PyTorch device")
     parser.add_argument("--repeats", type=int, default=5, help="runs of each network")
     parser.add_argument("--threads", type=int, default=os.cpu_count(), help="CPU threads")
-    parser.add_argument("--json", type=Path, help="save the results")
-    parser.add_argument("--plot", type=Path, help="save a chart of the time by size (.png or .svg)")
     arguments = parser.parse_args()
 
     print(f"{torch.__version__}, {arguments.device}, {arguments.threads} threads, {arguments.repeats} repeats")
     print("| encoder | attention | size | fusion | network ms | fusion ms | GFLOPs | peak MB | x slower |")
     print("| --- | --- | --- | --- | --- | --- | --- | --- | --- |")
-    results: list[tuple[Case, Result]] = []
     for encoder, attention, size in product(arguments.encoders, arguments.attentions, arguments.sizes):
         first = None
-        for fusion in ("isomer", "vanilla"):
+        for fusion in ("isomer", "published", "vanilla"):
             case = Case(encoder, fusion, attention, size, arguments.device)
             needed = 2 * 4 * 8 * (size // 4) ** 4  # bytes: scores and their softmax, 8 heads, at stride 4
             if (fusion, attention, arguments.device) == ("vanilla", "plain", "cpu") and needed > _available_memory():
                 print(f"| {encoder} | {attention} | {size} | {fusion} | needs {needed / 1e9:.0f} GB | | | | |")
                 continue
             result = _measure_in_new_process(case, arguments.repeats, arguments.threads)
-            results.append((case, result))
             first = first or result
             print(
                 f"| {encoder} | {attention} | {size} | {fusion} | {result.milliseconds:.1f} "
@@ -82,10 +76,6 @@ def main() -> None:
                 f"| {result.milliseconds / first.milliseconds:.2f} |",
                 flush=True,
             )
-    if arguments.json:
-        arguments.json.write_text(json.dumps([asdict(c) | asdict(r) for c, r in results], indent=2))
-    if arguments.plot:
-        _plot(results, arguments.plot)
 
 
 def _measure_in_new_process(case: Case, repeats: int, threads: int) -> Result:
@@ -97,8 +87,7 @@ def _measure_in_new_process(case: Case, repeats: int, threads: int) -> Result:
 def measure(case: Case, repeats: int, threads: int) -> Result:
     """Time the network and, with hooks, its four fusion modules."""
     torch.set_num_threads(threads)
-    torch.backends.mha.set_fastpath_enabled(False)  # the fast path always has plain attention
-    network = Isomer(IsomerConfig(case.encoder, case.fusion)).eval().to(case.device)
+    network = _create_network(case).to(case.device)
     images = torch.rand(2, 1, 3, case.size, case.size, device=case.device)
     initial_memory = _memory(case.device)
     in_fusion = 0.0
@@ -136,10 +125,14 @@ def measure(case: Case, repeats: int, threads: int) -> Result:
     )
 
 
+def _create_network(case: Case) -> Isomer:
+    head: HeadName = "pyramid" if case.encoder == "dinov2" else "mlp"  # as in the default model, and in the paper
+    return Isomer(IsomerConfig(case.encoder, case.fusion, head=head)).eval()
+
+
 def _flops(case: Case) -> int:
-    with torch.device("meta"):
-        network = Isomer(IsomerConfig(case.encoder, case.fusion)).eval()
-        images = torch.rand(2, 1, 3, case.size, case.size)
+    network = _create_network(case).to("meta")
+    images = torch.empty(2, 1, 3, case.size, case.size, device="meta")
     with sdpa_kernel(SDPBackend.MATH), FlopCounterMode(display=False) as counter:
         network(images[0], images[1])
     return int(counter.get_total_flops())
@@ -157,31 +150,6 @@ def _memory(device: str) -> int:
 def _available_memory() -> float:
     """Return the memory for a measurement in bytes."""
     return 0.9 * os.sysconf("SC_AVPHYS_PAGES") * os.sysconf("SC_PAGE_SIZE")
-
-
-def _plot(results: list[tuple[Case, Result]], path: Path) -> None:
-    import matplotlib
-
-    matplotlib.use("agg")
-    import matplotlib.pyplot as plt
-
-    encoders = list(dict.fromkeys(case.encoder for case, _ in results))
-    figure, panels = plt.subplots(
-        1, len(encoders), figsize=(5 * len(encoders), 4), layout="constrained", squeeze=False, sharey=True
-    )
-    for panel, encoder in zip(panels[0], encoders, strict=True):
-        lines: dict[str, list[tuple[int, float]]] = {}
-        for case, result in results:
-            if case.encoder == encoder:
-                label = f"{'CST + SGST' if case.fusion == 'isomer' else 'vanilla'}, {case.attention} attention"
-                lines.setdefault(label, []).append((case.size, result.milliseconds))
-        for label, points in lines.items():
-            panel.plot(*zip(*points, strict=True), marker="o", label=label)
-        panel.set(title=encoder, xlabel="input side, pixels", yscale="log")
-        panel.set_xticks(sorted({case.size for case, _ in results}))
-    panels[0][0].set_ylabel("network, ms")
-    panels[0][0].legend(frameon=False)
-    figure.savefig(path, dpi=150)
 
 
 if __name__ == "__main__":

@@ -222,8 +222,8 @@ def test_fusion_benchmark_runs(monkeypatch: pytest.MonkeyPatch, capsys: pytest.C
     import fusion
 
     measure_fusion_in_this_process()
-    options = ["--encoders", "mobilenet_v2", "--sizes", "64", "--attentions", "fused", "--repeats", "1"]
+    options = ["--sizes", "64", "--attentions", "fused", "--repeats", "1"]
     monkeypatch.setattr(sys, "argv", ["fusion.py", *options])
     fusion.main()
-    rows = [line for line in capsys.readouterr().out.splitlines() if line.startswith("| mobilenet_v2")]
-    assert [row.split("|")[4].strip() for row in rows] == ["isomer", "vanilla"]
+    rows = [line for line in capsys.readouterr().out.splitlines() if line.startswith("| dinov2")]
+    assert [row.split("|")[4].strip() for row in rows] == ["isomer", "published", "vanilla"]
