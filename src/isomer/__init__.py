@@ -17,7 +17,7 @@ if TYPE_CHECKING:
     from isomer.pipeline import Segmenter, segment_video
     from isomer.pipeline.editing.session import Session
 
-__version__ = "0.7.0"
+__version__ = "0.8.0"
 
 __all__ = [
     "FlowEstimator",
