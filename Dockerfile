@@ -1,5 +1,6 @@
 # The server and batches, on a processor: docs/server.md says how to build and run it.
-FROM python:3.13-slim
+# Ray has no wheel for Python 3.15.
+FROM python:3.14-slim
 
 # For titles in other scripts than Latin, Greek and Cyrillic, and for emoji.
 RUN apt-get update && apt-get install -y --no-install-recommends fonts-noto-core fonts-noto-cjk fonts-noto-color-emoji \

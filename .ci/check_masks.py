@@ -4,8 +4,6 @@ Usage: python .ci/check_masks.py MASKS [SAME_MASKS_BY_ANOTHER_BACK_END]
        python .ci/check_masks.py CUTOUT.mov     the alpha of a cutout of the clip's first frames
 """
 
-from __future__ import annotations
-
 import sys
 from pathlib import Path
 

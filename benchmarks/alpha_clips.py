@@ -8,8 +8,6 @@
 Their alpha is a key, so single hairs are approximate.
 """
 
-from __future__ import annotations
-
 import argparse
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import cycle, islice
@@ -78,12 +76,12 @@ def write_clip(path: Path, frames: Iterable[tuple[Image, Image]]) -> None:
     """Write the images as H.264, and their alpha without loss beside it."""
     with av.open(str(path), "w") as video, av.open(str(path.with_suffix(".alpha.mkv")), "w") as mattes:
         streams = video.add_stream("libx264", _FPS, {"crf": "18"}), mattes.add_stream("ffv1", _FPS)
-        streams[0].codec_context.colorspace, streams[1].pix_fmt = 1, "gray"  # BT.709
+        streams[0].cctx.colorspace, streams[1].cctx.pix_fmt = 1, "gray"  # BT.709
         for index, (image, alpha) in enumerate(frames):
             pictures = to_video_frame(to_planes(image)), av.VideoFrame.from_ndarray(alpha, "gray")
             for container, stream, picture in zip((video, mattes), streams, pictures, strict=True):
                 if not index:
-                    stream.height, stream.width = alpha.shape
+                    stream.cctx.height, stream.cctx.width = alpha.shape
                 container.mux(stream.encode(picture))
         for container, stream in zip((video, mattes), streams, strict=True):
             container.mux(stream.encode(None))

@@ -5,8 +5,6 @@
 The networks have to be fine-tuned from the same one (Wortsman et al., "Model soups", ICML 2022).
 """
 
-from __future__ import annotations
-
 import argparse
 from pathlib import Path
 

@@ -12,8 +12,6 @@ person gives that frame's mask with this region put right. The person stops once
     seconds   processor time of a correction, without outputs; the networks are loaded in the first sequence
 """
 
-from __future__ import annotations
-
 import argparse
 import math
 import tempfile

@@ -1,7 +1,5 @@
 """Scenes for measuring mattes: objects with hair, motion blur or defocus, and their exact alpha."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 import cv2

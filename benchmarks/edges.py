@@ -14,8 +14,6 @@ The peer is RobustVideoMatting, which finds only people: `rvm_mobilenetv3_fp32.o
 thousands. Their map is the blurred true mask, so that only the edges are measured.
 """
 
-from __future__ import annotations
-
 import argparse
 import shlex
 import sys

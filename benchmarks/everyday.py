@@ -8,8 +8,6 @@ more. Flicker is the fraction of resting pixels whose mask changes from one fram
 shows five cut-outs of each clip, then its worst frame with the missing pixels in blue and the wrong ones in red.
 """
 
-from __future__ import annotations
-
 import argparse
 import sys
 import tempfile

@@ -9,8 +9,6 @@ With `--against`, the command of an installation of version 0.7.0, the limits on
 set `time`; that needs `ffmpeg`. The exit code is 1 if a floor or a limit is broken.
 """
 
-from __future__ import annotations
-
 import argparse
 import math
 import shlex

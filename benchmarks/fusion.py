@@ -4,8 +4,6 @@ The paper reports 13 times the speed at 512x512 with plain attention, which writ
 attention does not. Each measurement runs in a new process, to measure its peak memory.
 """
 
-from __future__ import annotations
-
 import argparse
 import multiprocessing
 import os

@@ -7,8 +7,6 @@ busy machine too. The commands store their masks in the cache, as they do for a 
 Linux. `length` and `project` take about a quarter of an hour each; `stored` takes a minute, with tiny frames.
 """
 
-from __future__ import annotations
-
 import argparse
 import os
 import shlex

@@ -7,8 +7,6 @@ differ in framing, light, size, side and compression. Each sequence gives its fi
 pose really differs. Two views of different people, or of different sequences, are a pair of strangers.
 """
 
-from __future__ import annotations
-
 import argparse
 from collections.abc import Iterator, Sequence
 from pathlib import Path

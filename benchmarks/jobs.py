@@ -7,8 +7,6 @@ includes its start; that of the server ends after the download. Values are media
 unmeasured, unless it is the first run after installing. With `--against`, another version runs in turn with this one.
 """
 
-from __future__ import annotations
-
 import argparse
 import os
 import signal

@@ -2,7 +2,7 @@
 
     python mediapipe_composite.py VIDEO PHOTO OUTPUT
 
-It needs an environment of its own, with `pip install mediapipe==0.10.14 av`.
+It needs an environment of its own: Python 3.12, `av`, and `mediapipe` 0.10.14, whose wheel has the model.
 """
 
 import sys

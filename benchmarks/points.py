@@ -11,8 +11,6 @@ Choose by the half `choosing` alone. Only its wrong things are listed, so that n
 checkpoints: `--votes --half choosing --model FILE`.
 """
 
-from __future__ import annotations
-
 import argparse
 import csv
 import json

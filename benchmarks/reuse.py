@@ -6,8 +6,6 @@ Each run is a new process, and includes its start. The first puts the object on 
 background. Storing is timed inside the first run, because it is smaller than the difference between two equal runs.
 """
 
-from __future__ import annotations
-
 import argparse
 import os
 import shutil

@@ -1,7 +1,5 @@
 """A color key for a green or blue screen. It uses nothing of Isomer, so its alpha can judge Isomer's edges."""
 
-from __future__ import annotations
-
 import cv2
 import numpy as np
 from numpy.typing import NDArray

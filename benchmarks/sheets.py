@@ -11,8 +11,6 @@ one frame, over magenta. The rows are the frames that have a vote or a first out
 refused candidates are drawn too, and an object that is found late is not traced back.
 """
 
-from __future__ import annotations
-
 import argparse
 import sys
 import tempfile

@@ -7,8 +7,6 @@ fro. Each run is a new process and includes its start. Values are medians over t
 valid on a busy machine too, the others are not. The job `live` prints the line of `isomer live` instead.
 """
 
-from __future__ import annotations
-
 import argparse
 import os
 import shlex

@@ -1,7 +1,5 @@
 """The votes, the first outlines, the map and the alpha of frames side by side, for `sheets.py --stages`."""
 
-from __future__ import annotations
-
 from collections.abc import Container, Iterator, Sequence
 from contextlib import contextmanager
 from pathlib import Path

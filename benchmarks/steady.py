@@ -9,8 +9,6 @@ video is *unsteady* if one of these is below 95. A sequence is a folder with its
 The script uses only the public interface, so it measures any installed version.
 """
 
-from __future__ import annotations
-
 import argparse
 import sys
 from collections.abc import Iterator, Sequence

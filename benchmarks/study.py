@@ -7,8 +7,6 @@ are of the last step, on the sequences of `davis-train`, which no run is trained
 interruption, and prints the table of the runs in benchmarks/study.jsonl.
 """
 
-from __future__ import annotations
-
 import argparse
 import json
 from collections.abc import Iterator, Sequence

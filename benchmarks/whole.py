@@ -17,8 +17,6 @@ its start. The sheet shows the three worst frames and the largest pop of each vi
 blue and extra or new ones in red.
 """
 
-from __future__ import annotations
-
 import argparse
 import csv
 import json

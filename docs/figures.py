@@ -6,8 +6,6 @@ They go to docs/images and are committed: run it again when the default weights 
 extra plots.
 """
 
-from __future__ import annotations
-
 import argparse
 import sys
 import tempfile

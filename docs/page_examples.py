@@ -5,8 +5,6 @@
 They go to src/isomer/serve/page/examples and are committed, because drawing them takes longer than segmenting them.
 """
 
-from __future__ import annotations
-
 import sys
 from pathlib import Path
 

@@ -5,8 +5,6 @@
 Both pages are committed, so that they can be read in a checkout; a test fails if they are out of date.
 """
 
-from __future__ import annotations
-
 import argparse
 import inspect
 import re
@@ -152,7 +150,7 @@ def _format_table(rows: list[_Row]) -> str:
 
 
 def _spell(action: argparse.Action) -> str:
-    """Return an argument as a user types it; argparse's own text differs between versions of Python."""
+    """Return an argument as a user types it."""
     value = action.metavar or (",".join(map(str, action.choices)) if action.choices else action.dest.upper())
     values = "" if action.nargs == 0 else f"{value} ..." if action.nargs in ("+", "*") else str(value)
     return f"{', '.join(action.option_strings)} {values}".strip()

@@ -1,7 +1,5 @@
 """Frames with textured boxes that move, their true labels, and a backend that segments the boxes."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Sequence
 
 import cv2

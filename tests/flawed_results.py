@@ -1,7 +1,5 @@
 """Results that are stored from drawn labels, and a short clip whose results have two flaws for corrections to mend."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from pathlib import Path
 

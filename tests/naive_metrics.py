@@ -3,8 +3,6 @@
 Arrays are uint8 [H, W]. Nothing is shared with `isomer.metrics`.
 """
 
-from __future__ import annotations
-
 import math
 
 import numpy as np

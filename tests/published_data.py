@@ -1,7 +1,5 @@
 """Tiny datasets in the layout of the paper's authors."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import numpy as np

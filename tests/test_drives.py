@@ -1,7 +1,5 @@
 """Batches of videos on several drives of Windows."""
 
-from __future__ import annotations
-
 from pathlib import Path, PureWindowsPath
 
 import pytest

@@ -1,7 +1,5 @@
 """The script benchmarks/everyday.py."""
 
-from __future__ import annotations
-
 import cv2
 import everyday
 import numpy as np

@@ -1,7 +1,5 @@
 """The examples of docs/handover.md with their libraries and random weights."""
 
-from __future__ import annotations
-
 import json
 import re
 from pathlib import Path
@@ -45,7 +43,7 @@ def test_sam_2_accepts_the_prompts(folder: Path, scene: Scene) -> None:
     transformers = pytest.importorskip("transformers", reason="needs transformers")
     try:
         import torchvision  # noqa: F401
-    except (ImportError, RuntimeError):  # RuntimeError: built for another PyTorch
+    except ImportError, RuntimeError:  # RuntimeError: built for another PyTorch
         pytest.skip("needs a torchvision for this PyTorch")
     side = 128
     backbone = transformers.Sam2HieraDetConfig(

@@ -1,7 +1,5 @@
 """Commands in messages can be pasted into the shells of the user's system."""
 
-from __future__ import annotations
-
 import json
 import shutil
 import subprocess

@@ -1,7 +1,5 @@
 """The layers of the package, and no circles between its modules. docs/design.md draws the layers."""
 
-from __future__ import annotations
-
 import ast
 from collections.abc import Iterator
 from graphlib import TopologicalSorter

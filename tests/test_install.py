@@ -1,7 +1,5 @@
 """Install commands in README, docs and messages, and the files of a release."""
 
-from __future__ import annotations
-
 import ast
 import json
 import re
@@ -9,6 +7,7 @@ import shlex
 import shutil
 import subprocess
 import sys
+import tomllib
 from collections.abc import Iterator
 from functools import cache
 from pathlib import Path
@@ -18,7 +17,7 @@ import cv2
 import numpy as np
 import pytest
 import yaml
-from stand_ins.machines import pretend_platform, pretend_python
+from stand_ins.machines import pretend_platform, pretend_python, pretend_python_version
 from stand_ins.networks import use_detector
 from stand_ins.packages import install
 
@@ -78,7 +77,6 @@ def find_pip_commands() -> list[str]:
 
 def read_project() -> dict[str, Any]:
     """Return the section `project` of pyproject.toml."""
-    tomllib = pytest.importorskip("tomllib", reason="needs Python 3.11")
     return tomllib.loads((ROOT / "pyproject.toml").read_text(encoding="utf-8"))["project"]
 
 
@@ -134,7 +132,6 @@ def test_pip_accepts_the_commands_for_other_packages(pip: list[str]) -> None:
 
 
 def test_pip_understands_the_git_urls_of_the_readme() -> None:
-    """Older versions of pip refuse a URL without a host, if a name comes before it."""
     parse = pytest.importorskip("pip._vendor.packaging.requirements").Requirement
     readme = (ROOT / "README.md").read_text(encoding="utf-8")
     (package,) = _GIT_COMMAND.findall(readme)
@@ -188,6 +185,12 @@ def test_install_commands_match_the_source_of_isomer(tmp_path: Path) -> None:
     ):
         install(tmp_path, "isomer-vos", "1", origin=origin)
         assert how_to_install("serve").endswith(f' "{package}[serve]"')
+
+
+def test_install_commands_ask_for_another_python_only_where_wheels_are_missing() -> None:
+    pretend_python_version(3, 15)
+    assert how_to_install("serve").startswith("run: ")
+    assert how_to_install("cluster").startswith("in an environment of Python 3.14, run: pip install ")
 
 
 def test_install_commands_for_macs_prefer_wheels() -> None:

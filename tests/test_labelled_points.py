@@ -1,7 +1,5 @@
 """The script points.py in benchmarks, and the scripts that show where a video goes wrong."""
 
-from __future__ import annotations
-
 import csv
 import re
 from collections import Counter

@@ -1,7 +1,5 @@
 """Messages of the library name arguments; only the command line names its options."""
 
-from __future__ import annotations
-
 import ast
 import re
 import subprocess

@@ -1,7 +1,5 @@
 """The notebook runs from top to bottom, on a clip of a few frames."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import av
@@ -19,7 +17,7 @@ def clip(tmp_path: Path) -> Path:
     source = open_frames(EXAMPLES / "clip.mp4")
     with av.open(str(path), "w") as container:
         stream = container.add_stream("libx264", rate=24)
-        stream.width, stream.height, stream.pix_fmt = 256, 144, "yuv420p"
+        stream.cctx.width, stream.cctx.height, stream.cctx.pix_fmt = 256, 144, "yuv420p"
         for _, frame in zip(range(4), source, strict=False):
             image = av.VideoFrame.from_ndarray(frame.image, "rgb24")
             container.mux(stream.encode(image.reformat(256, 144)))

@@ -1,7 +1,5 @@
 """What can be checked on any system about Windows and macOS."""
 
-from __future__ import annotations
-
 import ast
 import re
 from collections.abc import Iterator

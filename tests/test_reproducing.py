@@ -1,7 +1,5 @@
 """The commands of docs/reproducing.md, on a tiny dataset in the layout of the paper's authors."""
 
-from __future__ import annotations
-
 import re
 import shlex
 from pathlib import Path

@@ -1,7 +1,5 @@
 """The script benchmarks/study.py."""
 
-from __future__ import annotations
-
 import importlib
 import json
 from types import ModuleType

@@ -1,7 +1,5 @@
 """The scripts whole.py, floors.py and sheets.py in benchmarks."""
 
-from __future__ import annotations
-
 import os
 import shlex
 import shutil

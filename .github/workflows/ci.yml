@@ -24,10 +24,11 @@ jobs:
       - uses: actions/setup-python@v6
         with:
           python-version: | # the last one becomes python3
-            3.10
-            3.12
-            3.13
-            3.11
+            3.15
+            3.14
+      - uses: actions/setup-node@v6 # for axe-core
+        with:
+          node-version: 26
       - run: .ci/run
 
   portable:
@@ -43,7 +44,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-python@v6
         with:
-          python-version: "3.12"
+          python-version-file: .python-version
       - name: The README's first command
         if: runner.os == 'macOS'
         run: |
@@ -53,7 +54,7 @@ jobs:
         if: runner.os == 'Windows'
         shell: pwsh
         env:
-          PY_PYTHON: "3.12"
+          PY_PYTHON: "3.14"
         run: |
           Invoke-Expression (Select-String -Path README.md -Pattern '^py -m venv \.venv;' -Raw)
           if ($LASTEXITCODE) { exit $LASTEXITCODE }

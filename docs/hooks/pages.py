@@ -1,7 +1,5 @@
 """Pages that are made when the site is built, from what they describe, so that they cannot go stale."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Errors for bad input and for packages that are not installed."""
 
-from __future__ import annotations
-
 import json
 import re
 import shlex
@@ -14,6 +12,8 @@ from contextvars import ContextVar
 from difflib import get_close_matches
 from importlib.util import find_spec
 from pathlib import Path
+
+_WITHOUT_WHEELS = {"cluster", "export", "onnx"}  # the extras with Ray or ONNX Runtime, which Python 3.15 lacks
 
 
 class InputError(ValueError):
@@ -97,6 +97,8 @@ def how_to_install(extra: str = "") -> str:
     # The newest OpenCV has no wheel for older Macs.
     command = "pip install --prefer-binary" if sys.platform == "darwin" else "pip install"
     package = f"{_find_folder() or 'isomer-vos'}{f'[{extra}]' if extra else ''}"
+    if extra in _WITHOUT_WHEELS and sys.version_info >= (3, 15):
+        return f"in an environment of Python 3.14, run: {command} {_quote(package)}"
     return f"run: {program}{command} {_quote(package)}"
 
 
@@ -123,14 +125,13 @@ def _quote(word: str) -> str:
 def _find_folder() -> Path | None:
     """Return the folder that Isomer was installed from, or None if it was a wheel or a URL, which pip remembers."""
     from importlib import metadata
-    from urllib.parse import urlsplit
     from urllib.request import url2pathname
 
     try:
         origin = json.loads(metadata.distribution("isomer-vos").read_text("direct_url.json") or "{}")
     except metadata.PackageNotFoundError:  # it runs without installation
         return Path(__file__).parents[2]
-    folder = Path(url2pathname(urlsplit(origin["url"]).path)) if "dir_info" in origin else None
+    folder = Path(url2pathname(origin["url"], require_scheme=True)) if "dir_info" in origin else None
     return folder if folder and folder.is_dir() else None
 
 

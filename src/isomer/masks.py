@@ -1,7 +1,5 @@
 """Masks, probability maps and logits: their types, conversions, overlap and connected regions."""
 
-from __future__ import annotations
-
 import math
 from collections.abc import Sequence
 
@@ -110,9 +108,15 @@ def find_outline(mask: Mask) -> NDArray[np.uint8]:
     return np.asarray(cv2.morphologyEx(mask.view(np.uint8), cv2.MORPH_GRADIENT, np.ones((3, 3), np.uint8)), np.uint8)
 
 
+def label_mask(mask: Mask, connectivity: int = 8) -> tuple[int, NDArray[np.int32]]:
+    """Return the number of labels and those of a mask's connected regions, int32 [H, W]; the background has 0."""
+    count, labels = cv2.connectedComponents(mask.view(np.uint8), connectivity=connectivity)
+    return count, np.asarray(labels, np.int32)
+
+
 def touched_regions(mask: Mask, by: Mask) -> Mask:
     """Return the connected regions of a mask that have a pixel in common with another mask."""
-    count, labels = cv2.connectedComponents(mask.view(np.uint8))
+    count, labels = label_mask(mask)
     common = mask & by
     common[1:] &= ~common[:-1]  # for speed: a pixel has the label of the one above it
     is_touched = np.zeros(count, bool)

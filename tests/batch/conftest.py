@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from pathlib import Path
 
@@ -39,7 +37,7 @@ def write_clip() -> WriteClip:
         path.parent.mkdir(parents=True, exist_ok=True)
         with av.open(str(path), "w") as container:
             stream = container.add_stream("libx264", rate=24)
-            stream.width, stream.height, stream.pix_fmt = 96, 64, "yuv420p"
+            stream.cctx.width, stream.cctx.height, stream.cctx.pix_fmt = 96, 64, "yuv420p"
             for x in [0.0, *np.cumsum(motion)]:
                 view = cv2.warpAffine(texture, np.float32([[1, 0, -x], [0, 1, 0]]), (96, 64))
                 container.mux(stream.encode(av.VideoFrame.from_ndarray(view, "rgb24")))

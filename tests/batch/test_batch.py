@@ -1,7 +1,5 @@
 """Batches in this process and on a local Ray, the search for videos, and the manifest."""
 
-from __future__ import annotations
-
 import json
 import os
 import signal

@@ -1,7 +1,5 @@
 """A batch writes a video's outputs again when any of its inputs has changed, and replaces no file of others."""
 
-from __future__ import annotations
-
 import os
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Points in the options of a batch mean what they mean for one video."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import numpy as np

@@ -1,7 +1,5 @@
 """How workers share GPUs, with stand-ins for them, and who may talk to Ray."""
 
-from __future__ import annotations
-
 import os
 import subprocess
 import sys

@@ -1,7 +1,5 @@
 """The merged shards of a video equal the video segmented in one piece, byte for byte."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from itertools import pairwise
 from pathlib import Path

@@ -116,7 +116,7 @@ def test_a_stopped_shard_goes_on_with_the_same_maps(color_sam, tmp_path, trackin
     assert drawn[120] >= start + 48
     [whole], [stopped] = (map(Results.open, (tmp_path / name).iterdir()) for name in ("whole", "stopped"))
     assert stopped.frame_times == whole.frame_times
-    assert all(map(np.array_equal, stopped.maps, whole.maps))
+    assert all(map(np.array_equal, stopped.maps, whole.maps, strict=False))
 
 
 def test_a_video_with_ids_never_begins_anew(color_sam):

@@ -1,7 +1,5 @@
 """Hostile clients: the server must refuse them, keep its limits and go on serving others."""
 
-from __future__ import annotations
-
 import contextlib
 import json
 import os

@@ -1,7 +1,5 @@
 """How to run each command on the samples, for the tries that vary its environment."""
 
-from __future__ import annotations
-
 import shutil
 from dataclasses import dataclass
 from pathlib import Path

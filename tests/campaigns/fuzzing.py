@@ -1,7 +1,5 @@
 """Broken files of every kind that is read, for the command that reads them."""
 
-from __future__ import annotations
-
 import json
 import shutil
 from collections.abc import Callable, Sequence

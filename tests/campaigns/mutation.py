@@ -1,7 +1,5 @@
 """Files that are broken on purpose: bytes of any file, values of JSON and YAML."""
 
-from __future__ import annotations
-
 import copy
 from collections.abc import Iterator
 from typing import Any

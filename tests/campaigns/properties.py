@@ -1,7 +1,5 @@
 """The property tests of the suite, with other examples than those that it always tries."""
 
-from __future__ import annotations
-
 import subprocess
 import sys
 from pathlib import Path

@@ -4,8 +4,6 @@ Every try ends in the right result, or in one line and its exit code, within a t
 The exit code is 1 where one does not. Linux only.
 """
 
-from __future__ import annotations
-
 import argparse
 import os
 import shutil

@@ -1,7 +1,5 @@
 """Good files of every kind: a square that moves, and its masks."""
 
-from __future__ import annotations
-
 import shutil
 from pathlib import Path
 
@@ -67,7 +65,11 @@ def write_video(
     with av.open(str(path), "w") as container:
         options = {"cpu-used": "8", "deadline": "realtime"} if codec == "libvpx-vp9" else {}
         stream = container.add_stream(codec, rate=25, options=options)
-        stream.width, stream.height, stream.pix_fmt = images[0].shape[1], images[0].shape[0], pixel_format
+        stream.cctx.width, stream.cctx.height, stream.cctx.pix_fmt = (
+            images[0].shape[1],
+            images[0].shape[0],
+            pixel_format,
+        )
         for image in images:
             container.mux(stream.encode(av.VideoFrame.from_ndarray(image, "rgb24")))
         container.mux(stream.encode(None))

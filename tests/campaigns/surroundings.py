@@ -1,7 +1,5 @@
 """Tries that vary the environment of a command: streams, file names, signals, limits, cores and input length."""
 
-from __future__ import annotations
-
 import os
 import resource
 import signal

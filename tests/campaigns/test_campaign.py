@@ -1,7 +1,5 @@
 """A seeded part of the campaign, of the kinds that are quick."""
 
-from __future__ import annotations
-
 import subprocess
 import sys
 from pathlib import Path

@@ -1,7 +1,5 @@
 """One try: run a command in its own process and folder, and judge how it ended."""
 
-from __future__ import annotations
-
 import contextlib
 import os
 import re

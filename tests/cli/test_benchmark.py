@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 import json
 import sys
 from fractions import Fraction
@@ -77,7 +75,7 @@ def test_command_compares_two_configurations(weights: Path, clip: Path, capsys: 
     assert "frames/s" in output
     assert main([*map(str, arguments), "--json"]) == 0
     report = json.loads(capsys.readouterr().out)
-    assert report["machine"]["versions"]["torch"] == torch.__version__
+    assert report["machine"]["versions"]["torch"].partition("+")[0] == torch.__version__.partition("+")[0]
     first, second = report["measurements"]
     assert set(first["stages_ms"]) == set(first["stages_of_all_frames_ms"]) == set(STAGES)
     assert 0 < first["key_share"] < 1 == second["key_share"]

@@ -1,7 +1,5 @@
 """The command as a user runs it, on a real encoded video."""
 
-from __future__ import annotations
-
 import json
 import os
 import shutil
@@ -57,7 +55,7 @@ def write_clip(path: Path, frames: int = 4, size: tuple[int, int] = (96, 64), as
     background = cv2.resize(rng.integers(0, 255, (8, 12, 3), np.uint8), size, interpolation=cv2.INTER_CUBIC)
     with av.open(str(path), "w") as container:
         stream = container.add_stream("libx264", rate=24, options={"aspect": aspect})
-        stream.width, stream.height, stream.pix_fmt = *size, "yuv420p"
+        stream.cctx.width, stream.cctx.height, stream.cctx.pix_fmt = *size, "yuv420p"
         for i in range(frames):
             image = background.copy()
             cv2.rectangle(image, (10 + 4 * i, 20), (34 + 4 * i, 44), (250, 40, 40), -1)
@@ -211,7 +209,7 @@ def test_segment_writes_an_overlay_next_to_the_video_and_prints_its_name(run: Ru
     assert "clip_overlay.mp4" in result.out
     with av.open(str(folder / "clip_overlay.mp4")) as container:
         stream = container.streams.video[0]
-        assert (stream.codec_context.name, stream.width, stream.height) == ("h264", 96, 64)
+        assert (stream.cctx.name, stream.cctx.width, stream.cctx.height) == ("h264", 96, 64)
         assert sum(1 for _ in container.decode(stream)) == 4
 
 
@@ -240,12 +238,12 @@ def test_outputs_of_an_anamorphic_video_keep_its_aspect_ratio(run: Run, folder: 
     for path in tmp_path.glob("dv_*"):
         with av.open(str(path)) as container:
             stream = container.streams.video[0]
-            geometries[path.name] = (stream.width, stream.height, str(stream.sample_aspect_ratio))
+            geometries[path.name] = (stream.cctx.width, stream.cctx.height, str(stream.sample_aspect_ratio))
     assert geometries == {
         "dv_overlay.mp4": (180, 144, "64/45"),
         "dv_mask.mp4": (180, 144, "64/45"),
         "dv_cutout.mov": (180, 144, "64/45"),
-        "dv_cutout.webm": (256, 144, "1"),  # FFmpeg's WebM cannot store the aspect ratio
+        "dv_cutout.webm": (256, 144, "1/1"),  # FFmpeg's WebM cannot store the aspect ratio
     }
 
 

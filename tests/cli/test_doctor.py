@@ -1,7 +1,5 @@
 """`isomer doctor` on working and damaged installations."""
 
-from __future__ import annotations
-
 import json
 import os
 import subprocess
@@ -234,7 +232,7 @@ def test_checked_encoders_match_the_output_formats(tmp_path: Path) -> None:
     for path in outputs:
         if path.suffix not in ("", ".zip", ".json", ".xml"):
             with av.open(str(path)) as container:
-                used_codecs.add(codecs[container.streams.video[0].codec_context.name])
+                used_codecs.add(codecs[container.streams.video[0].cctx.name.removesuffix("_anim")])
     assert used_codecs | {"AAC", "Opus"} == set(installation._ENCODERS)  # the clip is silent
 
 

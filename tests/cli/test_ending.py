@@ -1,7 +1,5 @@
 """A signal that ends a command leaves nothing half-written, in every command."""
 
-from __future__ import annotations
-
 import signal
 from collections.abc import Iterator
 from pathlib import Path

@@ -1,7 +1,5 @@
 """The help: short enough for a screen, complete with --help-all."""
 
-from __future__ import annotations
-
 import argparse
 import re
 from pathlib import Path

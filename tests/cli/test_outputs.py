@@ -1,7 +1,5 @@
 """Where a command writes, what it writes there, and what it asks before it replaces something."""
 
-from __future__ import annotations
-
 import shutil
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Standard input and output, and named pipes."""
 
-from __future__ import annotations
-
 import io
 import os
 import shlex
@@ -194,7 +192,7 @@ def test_a_short_broadcast_keeps_its_audio(clip: Path, seconds: float, pool: Thr
 def test_live_writes_the_cutout_into_a_mov(clip: Path, caplog: pytest.LogCaptureFixture) -> None:
     assert main(["live", str(clip), "-o", "out.mov", *QUICK_LIVE]) == 0
     with av.open("out.mov") as container:
-        assert container.streams.video[0].codec_context.name == "prores"
+        assert container.streams.video[0].cctx.name == "prores"
     assert "hiding" not in caplog.text
 
 

@@ -1,7 +1,5 @@
 """A script replaces a file that it names and Isomer's own outputs, and nothing else."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 
@@ -38,7 +36,7 @@ def run(words: str) -> int:
 def write_video(path: str, codec: str = "libx264", **container_options: str) -> None:
     with av.open(path, "w", container_options=container_options) as container:
         stream = container.add_stream(codec, rate=24)
-        stream.width, stream.height = 64, 64
+        stream.cctx.width, stream.cctx.height = 64, 64
         for frame, _ in render_boxes(BOXES, 3):
             container.mux(stream.encode(av.VideoFrame.from_ndarray(frame.image, "rgb24")))
         container.mux(stream.encode())

@@ -1,7 +1,5 @@
 """Warnings reach those who do not read standard error."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """The names, arguments, flags and routes that the manual of version 0.7.0 shows, which `manual_0_7_0.txt` lists."""
 
-from __future__ import annotations
-
 import argparse
 import inspect
 import re

@@ -1,7 +1,5 @@
 """Programs that follow the manual of version 0.7.0, each run as its author would, with the installed project."""
 
-from __future__ import annotations
-
 import os
 import re
 import signal

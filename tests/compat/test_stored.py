@@ -1,7 +1,5 @@
 """Files that released versions stored, and files as a later version might store them."""
 
-from __future__ import annotations
-
 import json
 import re
 import shutil

@@ -1,7 +1,5 @@
 """Projects that releases have stored open with their maps, objects and corrections."""
 
-from __future__ import annotations
-
 import io
 import json
 import shutil
@@ -107,7 +105,7 @@ def test_format_2_gives_the_masks_of_its_release_after_each_undo(name: str, mask
         expected = read_released_masks(f"{masks}_{remaining}.png")
         has_ids = expected.dtype != bool
         actual = write_masks(project, "palette" if has_ids else "masks", objects=has_ids, edges="map")
-        assert min(map(iou, actual > 0, expected > 0)) > 0.99, f"{remaining} corrections"
+        assert min(map(iou, actual > 0, expected > 0, strict=False)) > 0.99, f"{remaining} corrections"
         if has_ids:
             assert (actual == expected)[(actual > 0) & (expected > 0)].mean() > 0.995
         if remaining:
@@ -243,4 +241,14 @@ def test_format_1_is_converted_once_and_backed_up_before_a_change(tmp_path: Path
         add_corrections(project, undo=True)
     assert [(tmp_path / f"added.format-1.isomer.{suffix}").read_bytes() for suffix in ("json", "zip")] == original
     shutil.rmtree(project.with_suffix(".cache"))
-    assert min(map(iou, write_masks(project, edges="map") > 0, read_released_masks("r3/masks/project.png") > 0)) > 0.9
+    assert (
+        min(
+            map(
+                iou,
+                write_masks(project, edges="map") > 0,
+                read_released_masks("r3/masks/project.png") > 0,
+                strict=False,
+            )
+        )
+        > 0.9
+    )

@@ -1,7 +1,5 @@
 """Batches, predictions and prepared data that releases have left unfinished go on, and keep what is finished."""
 
-from __future__ import annotations
-
 import json
 import shutil
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """Checkpoints and training states of releases. `expected.json` has the logits and the weights after the next step."""
 
-from __future__ import annotations
-
 import json
 import lzma
 import shutil

@@ -1,7 +1,5 @@
 """Datasets as they are downloaded, found by every command alike."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import numpy as np

@@ -1,7 +1,5 @@
 """Values of mask files as datasets and tools write them."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import cv2

@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from pathlib import Path
 
 import numpy as np
@@ -14,9 +12,6 @@ pytest.importorskip("onnxscript")
 from isomer.recipes.raft import RAFTSmall, export_raft  # noqa: E402
 
 
-@pytest.mark.skipif(
-    tuple(map(int, torch.__version__.split(".")[:2])) < (2, 13), reason="exported with PyTorch 2.13 and newer"
-)
 @pytest.mark.slow
 def test_exported_file_matches_pytorch_and_contains_no_paths(tmp_path: Path, scene: Scene) -> None:
     torch.manual_seed(0)

@@ -1,7 +1,5 @@
 """Helpers that draw images and encode them as videos."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from fractions import Fraction
 from pathlib import Path
@@ -38,7 +36,7 @@ def encode(
     container: dict[str, str] | None = None,
     reformat: dict[str, object] | None = None,
 ) -> Path:
-    options = options or {"crf": "10"}
+    options = options or ({"crf": "10"} if codec.startswith(("libx26", "libvpx", "libsvt", "libaom")) else {})
     if codec == "libx264":  # with AVX-512, its macroblock tree gives other images from run to run
         options = {"x264-params": "mbtree=0"} | options
     with av.open(str(path), "w", container_options=container or {}) as file:
@@ -46,15 +44,15 @@ def encode(
         for index, image in enumerate(images):
             if stream is None:
                 stream = file.add_stream(codec, rate=fps, options=options)
-                stream.height, stream.width = image.shape[:2]
-                stream.pix_fmt = pixel_format
-                stream.codec_context.time_base = Fraction(1, 90_000) if times else 1 / Fraction(fps)
+                stream.cctx.height, stream.cctx.width = image.shape[:2]
+                stream.cctx.pix_fmt = pixel_format
+                stream.cctx.time_base = Fraction(1, 90_000) if times else 1 / Fraction(fps)
                 audio_stream = file.add_stream("aac", rate=16_000, layout="mono") if audio else None
             picture = av.VideoFrame.from_ndarray(image, "rgb24").reformat(
                 format=pixel_format, threads=1, **(reformat or {})
             )
             picture.pts = round(times[index] * 90_000) if times else index
-            picture.time_base = stream.codec_context.time_base
+            picture.time_base = stream.cctx.time_base
             file.mux(stream.encode(picture))
         assert stream is not None
         file.mux(stream.encode(None))

@@ -1,7 +1,5 @@
 """Write videos with the quirks of real files: any stream order, timestamp jumps, wrong frame rates, side data."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 from fractions import Fraction
@@ -53,7 +51,7 @@ COVER = Format(".jpg", "mjpeg", "yuvj420p")
 FORMATS = {
     "mp4": Format(".mp4", "libx264", options=H264, stores_last_duration=False, audio_codec="aac"),
     "mp4-intra": Format(".mp4", "mjpeg", "yuvj420p", audio_codec="aac"),
-    "mov": Format(".mov", "mpeg4", options={"qscale": "2"}, audio_codec="aac"),
+    "mov": Format(".mov", "mpeg4", options={"qmin": "2", "qmax": "2"}, audio_codec="aac"),
     "mkv": Format(".mkv", "libx264", options=H264, audio_codec="aac"),
     "webm": Format(".webm", "libvpx-vp9", options={"deadline": "realtime", "cpu-used": "8"}),
     "ts": Format(".ts", "libx264", options=H264, audio_codec="aac", rate=25, min_frames=4),
@@ -61,14 +59,14 @@ FORMATS = {
     "flv": Format(".flv", "libx264", options=H264, audio_codec="aac", stores_last_duration=False),
     "gif": Format(".gif", "gif", "rgb8", tick=1e-2),
     "avi": Format(".avi", "libx264", options=H264, rate=25, audio_codec="mp2"),
-    "avi-mpeg4": Format(".avi", "mpeg4", options={"bf": "2", "qscale": "2"}, rate=25, audio_codec="mp2"),
-    "mpg": Format(".mpg", "mpeg2video", options={"bf": "2", "qscale": "2"}, rate=25, audio_codec="mp2"),
+    "avi-mpeg4": Format(".avi", "mpeg4", options={"bf": "2", "qmin": "2", "qmax": "2"}, rate=25, audio_codec="mp2"),
+    "mpg": Format(".mpg", "mpeg2video", options={"bf": "2", "qmin": "2", "qmax": "2"}, rate=25, audio_codec="mp2"),
     "h264": Format(".h264", "libx264", options=H264, rate=24),
     "hevc": Format(".hevc", "libx265", options={"preset": "ultrafast", "x265-params": "log-level=none"}, rate=24),
     "mjpeg": Format(".mjpeg", "mjpeg", "yuvj420p", rate=25, min_frames=2),
     "y4m": Format(".y4m", "rawvideo", rate=24),
-    "mxf": Format(".mxf", "mpeg2video", options={"bf": "2", "qscale": "2"}, rate=25),
-    "nut": Format(".nut", "mpeg4", options={"qscale": "2"}, stores_last_duration=False, audio_codec="mp2"),
+    "mxf": Format(".mxf", "mpeg2video", options={"bf": "2", "qmin": "2", "qmax": "2"}, rate=25),
+    "nut": Format(".nut", "mpeg4", options={"qmin": "2", "qmax": "2"}, stores_last_duration=False, audio_codec="mp2"),
     "asf": Format(".asf", "wmv2", stores_last_duration=False, audio_codec="mp2"),
 }
 
@@ -141,16 +139,16 @@ def _add_video(
     disposition: Disposition,
 ) -> tuple[VideoStream, list[VideoFrame]]:
     stream = file.add_stream(video_format.codec, rate=rate, options=dict(video_format.options))
-    stream.width, stream.height, stream.pix_fmt = WIDTH, HEIGHT, video_format.pixel_format
-    stream.codec_context.time_base = Fraction(1, video_format.rate or 1000)
-    stream.codec_context.flags |= Flags.frame_duration
-    stream.disposition = disposition.value  # PyAV 17 needs an int
+    stream.cctx.width, stream.cctx.height, stream.cctx.pix_fmt = WIDTH, HEIGHT, video_format.pixel_format
+    stream.cctx.time_base = Fraction(1, video_format.rate or 1000)
+    stream.cctx.flags |= Flags.frame_duration
+    stream.disposition = disposition
     frames = []
     for number, (start, end) in zip(numbers, pairwise(timestamps), strict=True):
         frame = VideoFrame.from_ndarray(draw_number(number), "rgb24").reformat(
             format=video_format.pixel_format, threads=1
         )
-        frame.pts, frame.duration, frame.time_base = int(start), int(end - start), stream.codec_context.time_base
+        frame.pts, frame.duration, frame.time_base = int(start), int(end - start), stream.cctx.time_base
         frames.append(frame)
     return stream, frames
 

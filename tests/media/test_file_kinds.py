@@ -1,7 +1,5 @@
 """Images and videos of all kinds, whatever their names."""
 
-from __future__ import annotations
-
 import io
 import struct
 from fractions import Fraction
@@ -82,15 +80,15 @@ def heic(image: NDArray[np.uint8], side: int, quarter_turns: int = 0) -> bytes:
     buffer = io.BytesIO()
     with av.open(buffer, "w", format="mp4") as file:
         stream = file.add_stream("libx265", rate=1, options={"x265-params": "log-level=error:keyint=1:qp=10"})
-        stream.width = stream.height = side
-        stream.pix_fmt, stream.codec_context.codec_tag = "yuv420p", "hvc1"
+        stream.cctx.width = stream.cctx.height = side
+        stream.cctx.pix_fmt, stream.cctx.codec_tag = "yuv420p", "hvc1"
         for tile in tiles:
             picture = av.VideoFrame.from_ndarray(np.ascontiguousarray(tile), "rgb24")
             file.mux(stream.encode(picture.reformat(format="yuv420p")))
         file.mux(stream.encode(None))
     buffer.seek(0)
     with av.open(buffer) as file:
-        setup = file.streams.video[0].codec_context.extradata
+        setup = file.streams.video[0].cctx.extradata
         packets = [bytes(packet) for packet in file.demux(video=0) if packet.size]
     items = range(2, len(packets) + 2)
     sizes = [full_box(b"ispe", 0, struct.pack(">II", *size)) for size in ((side, side), (width, height))]

@@ -1,7 +1,5 @@
 """Every format of masks to every other."""
 
-from __future__ import annotations
-
 import io
 import json
 import zipfile

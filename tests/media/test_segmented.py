@@ -1,7 +1,5 @@
 """Conversion of a segmented frame for other libraries and older code."""
 
-from __future__ import annotations
-
 import numpy as np
 import pytest
 from stand_ins.packages import uninstall

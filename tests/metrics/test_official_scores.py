@@ -1,7 +1,5 @@
 """Scores compared with those of the official tools, for real predictions and edge cases."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """EfficientNet-Lite as its authors describe it: blocks as in their builder, batch norms apart, TensorFlow's padding."""
 
-from __future__ import annotations
-
 import math
 from collections.abc import Iterator
 

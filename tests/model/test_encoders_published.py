@@ -1,7 +1,5 @@
 """The two encoders of the paper, compared with `transformers`, dense attention and the published tensor names."""
 
-from __future__ import annotations
-
 import json
 from copy import deepcopy
 from functools import cache

@@ -1,7 +1,5 @@
 """The network on frozen DINOv2."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import cv2

@@ -1,7 +1,5 @@
 """Sharing of networks with the Hugging Face Hub and torch.hub, without a connection."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

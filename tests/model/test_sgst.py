@@ -1,7 +1,5 @@
 """SGST, compared with the definition in the paper: gather the pixels of each branch, transform them, scatter them."""
 
-from __future__ import annotations
-
 import pytest
 import torch
 from torch import Tensor, nn

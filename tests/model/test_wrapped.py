@@ -1,7 +1,5 @@
 """Checkpoints in the published layout, with the wrappers and prefixes of training code."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Corrections as they are typed on the command line."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import cv2

@@ -1,7 +1,5 @@
 """With `crop`, only a window of the frame is segmented, and the result is placed in the full frame."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import numpy as np

@@ -1,7 +1,5 @@
 """Regions beside the main object, drawn as squares."""
 
-from __future__ import annotations
-
 import numpy as np
 import pytest
 

@@ -1,7 +1,5 @@
 """Object IDs over a whole video and the selection of objects, on drawn scenes with known labels."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from itertools import combinations

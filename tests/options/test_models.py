@@ -1,7 +1,5 @@
 """What follows from a model: its metadata decides, not its name or the way in which it is given."""
 
-from __future__ import annotations
-
 import shutil
 from pathlib import Path
 

@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 import pytest
 
 from isomer.options.object_selector import FramePoint, FrameReference, parse_selector, parse_time

@@ -1,13 +1,12 @@
 """Options have the same names, types, defaults, ranges and texts in all commands and in the library."""
 
-from __future__ import annotations
-
 import argparse
 import contextlib
 import dataclasses
 import inspect
 import pickle
 import re
+from annotationlib import Format, get_annotations
 from contextlib import suppress
 from pathlib import Path
 
@@ -370,7 +369,12 @@ def test_argument_errors_can_be_pickled() -> None:
 
 
 def test_keywords_for_editors_have_the_names_and_types_of_the_declarations():
-    declared = {item.name: item.type for item in dataclasses.fields(VideoOptions)}
+    declared = {
+        name: kind
+        for group in VideoOptions.__mro__
+        for name, kind in get_annotations(group, format=Format.STRING).items()
+        if name in {item.name for item in dataclasses.fields(VideoOptions)}
+    }
     assert {name: kind.__forward_arg__ for name, kind in VideoKeywords.__annotations__.items()} == declared
     assert {*SegmenterKeywords.__annotations__, "model"} >= get_options(SegmenterOptions).keys()
 

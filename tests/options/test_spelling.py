@@ -1,7 +1,5 @@
 """Values as people type them, and lists whose flag is repeated."""
 
-from __future__ import annotations
-
 import argparse
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Samples for the calibration of a quantized network."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import numpy as np

@@ -1,7 +1,5 @@
 """Saliency maps of a whole dataset: layouts, resuming and errors."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """The weights in the package: a broken or mistaken file must not ship."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import numpy as np

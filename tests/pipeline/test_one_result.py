@@ -1,7 +1,5 @@
 """The command, Python, a project and a batch give the same masks, also where there are bystanders."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 from typing import Any

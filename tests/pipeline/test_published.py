@@ -1,7 +1,5 @@
 """`isomer predict --as-published`, against the steps of the paper's code written out naively."""
 
-from __future__ import annotations
-
 import os
 import shutil
 from pathlib import Path

@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 import shutil
 import threading
 from fractions import Fraction
@@ -64,7 +62,7 @@ def test_masks_are_the_maps_at_the_threshold(clip: Path, weights: Path, tmp_path
 def test_composites_have_the_background_and_keep_the_audio(weights: Path, tmp_path: Path) -> None:
     with av.open(str(tmp_path / "clip.mp4"), "w") as file:
         video, audio_stream = file.add_stream("libx264", rate=25), file.add_stream("aac", rate=16_000, layout="mono")
-        video.width, video.height, video.pix_fmt = 96, 64, "yuv420p"
+        video.cctx.width, video.cctx.height, video.cctx.pix_fmt = 96, 64, "yuv420p"
         for level in range(6):
             image = np.full((64, 96, 3), 40 * level, np.uint8)
             file.mux(video.encode(av.VideoFrame.from_ndarray(image, "rgb24")))

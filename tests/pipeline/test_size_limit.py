@@ -1,7 +1,5 @@
 """The largest input of a model on DINOv2."""
 
-from __future__ import annotations
-
 import warnings
 from types import SimpleNamespace
 

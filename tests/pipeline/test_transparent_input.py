@@ -1,7 +1,5 @@
 """Inputs with transparent pixels: these are no object, with and without the cache."""
 
-from __future__ import annotations
-
 import shutil
 from pathlib import Path
 
@@ -29,7 +27,7 @@ def write_input(name: str, opaque_frames: int) -> None:
         return
     with av.open(name, "w") as container:
         stream = container.add_stream("prores_ks", rate=25)
-        stream.height, stream.width, stream.pix_fmt = *images[0].shape[:2], "yuva444p10le"
+        stream.cctx.height, stream.cctx.width, stream.cctx.pix_fmt = *images[0].shape[:2], "yuva444p10le"
         for rgba in images:
             container.mux(stream.encode(av.VideoFrame.from_ndarray(rgba, "rgba")))
         container.mux(stream.encode(None))

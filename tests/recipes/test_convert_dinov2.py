@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from pathlib import Path
 
 import numpy as np
@@ -14,9 +12,6 @@ from isomer.model.encoders.dinov2 import DINOv2Small  # noqa: E402
 from isomer.recipes.dinov2 import export_dinov2  # noqa: E402
 
 
-@pytest.mark.skipif(
-    tuple(map(int, torch.__version__.split(".")[:2])) < (2, 13), reason="exported with PyTorch 2.13 and newer"
-)
 @pytest.mark.slow
 def test_exported_file_matches_pytorch_at_another_size(tmp_path: Path) -> None:
     set_limits(dinov2_blocks=2)  # all are alike

@@ -1,7 +1,5 @@
 """DINOv2 against its published formula, step by step on published names."""
 
-from __future__ import annotations
-
 import math
 
 import pytest

@@ -1,7 +1,5 @@
 """Networks run whatever happens to the files in the cache."""
 
-from __future__ import annotations
-
 import logging
 import os
 from collections.abc import Callable
@@ -113,7 +111,7 @@ def test_network_is_created_each_time_if_the_disk_is_full(tmp_path: Path, caplog
 
 
 def test_the_first_run_gets_what_later_runs_will_read(tmp_path: Path) -> None:
-    """OpenVINO 2025.0 stores the memory attention wrongly on some processors; the self-test has to see that."""
+    """OpenVINO has stored the memory attention wrongly on some processors; the self-test has to see that."""
     runs = [load_or_create(tmp_path / "openvino-0", lambda _: "wrong", lambda: "right", print) for _ in range(2)]
     assert runs == ["wrong", "wrong"]
 

@@ -1,7 +1,5 @@
 """Selection of devices, with stand-ins: no machine of this project has one."""
 
-from __future__ import annotations
-
 import sys
 import time
 from collections.abc import Callable

@@ -1,7 +1,5 @@
 """Changes to graphs keep their values, and remove what a device cannot take."""
 
-from __future__ import annotations
-
 from collections import Counter
 
 import numpy as np

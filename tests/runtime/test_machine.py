@@ -1,7 +1,5 @@
 """Limits of control groups, with files as Docker, systemd and SLURM make them."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

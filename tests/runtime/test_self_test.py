@@ -1,7 +1,5 @@
 """A way of computing that is wrong or does not compile is noticed, replaced and remembered."""
 
-from __future__ import annotations
-
 import numpy as np
 import pytest
 from stand_ins import temporarily

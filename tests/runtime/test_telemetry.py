@@ -1,7 +1,5 @@
 """No runtime reports to its developers. Stand-ins take the place of the code that would send."""
 
-from __future__ import annotations
-
 import ast
 import os
 import subprocess

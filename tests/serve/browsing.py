@@ -1,7 +1,5 @@
 """Helpers that start a real browser and operate the page."""
 
-from __future__ import annotations
-
 import json
 import shutil
 import time

@@ -1,7 +1,5 @@
 """A server for the page that stops and starts again."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from contextlib import ExitStack
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Test clips, servers and client helpers."""
 
-from __future__ import annotations
-
 import io
 import socket
 import threading
@@ -67,8 +65,8 @@ def encode(path: Path, fps: int = 25, count: int = 10, size: tuple[int, int] = (
 def encode_images(path: Path, images: list[NDArray[np.uint8]], fps: int = 25, aspect: str = "1/1") -> Path:
     with av.open(str(path), "w") as container:
         stream = container.add_stream("libx264", rate=fps, options={"crf": "12", "aspect": aspect})
-        stream.height, stream.width = images[0].shape[:2]
-        stream.pix_fmt = "yuv420p"
+        stream.cctx.height, stream.cctx.width = images[0].shape[:2]
+        stream.cctx.pix_fmt = "yuv420p"
         for image in images:
             container.mux(stream.encode(av.VideoFrame.from_ndarray(image, "rgb24")))
         container.mux(stream.encode(None))
@@ -79,8 +77,8 @@ def encode_with_tone(path: Path, fps: int = 25) -> Path:
     """Encode 4 s in which a bright bar moves by a pixel a frame, and a tone begins after 2 s."""
     with av.open(str(path), "w") as container:
         video, audio = container.add_stream("libx264", rate=fps), container.add_stream("aac", rate=48_000)
-        video.width, video.height, video.pix_fmt = 128, 64, "yuv420p"
-        audio.layout = "mono"
+        video.cctx.width, video.cctx.height, video.cctx.pix_fmt = 128, 64, "yuv420p"
+        audio.cctx.layout = "mono"
         for index in range(4 * fps):
             image = np.full((64, 128, 3), 40, np.uint8)
             image[:, index : index + 20] = 230

@@ -1,7 +1,5 @@
 """The page from a video to its result."""
 
-from __future__ import annotations
-
 import io
 import json
 from pathlib import Path

@@ -1,7 +1,5 @@
 """The page with a keyboard and with a screen reader."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any

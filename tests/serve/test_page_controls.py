@@ -1,7 +1,5 @@
 """What the controls of the page change."""
 
-from __future__ import annotations
-
 import re
 import time
 from collections.abc import Iterator

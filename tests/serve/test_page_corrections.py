@@ -1,7 +1,5 @@
 """Corrections on the page: what a click takes, their bars, the small cutouts, and their history."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any

@@ -1,7 +1,5 @@
 """The image, mask, frame number and corrections on the page belong to the same frame."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any

@@ -1,7 +1,5 @@
 """Layers on the page, and the page of `isomer live`, in a browser."""
 
-from __future__ import annotations
-
 import http.client
 import os
 import socket

@@ -1,7 +1,5 @@
 """The page's choice among objects that belong together: held things, and the same person in another shot."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any

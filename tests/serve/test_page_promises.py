@@ -1,7 +1,5 @@
 """The page keeps its word: the download is what it shows, looks are kept, and it recovers with its server."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any

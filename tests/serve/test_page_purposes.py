@@ -1,7 +1,5 @@
 """The jobs of a video maker on the page: few actions, and a download that equals the screen."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any

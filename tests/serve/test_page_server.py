@@ -1,7 +1,5 @@
 """The page while its server stops, refuses or asks for a token."""
 
-from __future__ import annotations
-
 import json
 import time
 from collections.abc import Iterator

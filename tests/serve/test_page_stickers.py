@@ -1,7 +1,5 @@
 """Stickers on the page: each messenger gets its file, and that equals the screen."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any

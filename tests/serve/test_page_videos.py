@@ -1,7 +1,5 @@
 """The page keeps a list of the user's videos, each with its settings."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any

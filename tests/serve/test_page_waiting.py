@@ -1,7 +1,5 @@
 """What the page shows, and lets the user do, while it waits for the server."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path

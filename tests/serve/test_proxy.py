@@ -1,7 +1,5 @@
 """The server behind a reverse proxy: root path and forwarded headers."""
 
-from __future__ import annotations
-
 import json
 import logging
 import re

@@ -1,7 +1,5 @@
 """Who can use the server, and which files it serves."""
 
-from __future__ import annotations
-
 import asyncio
 from pathlib import Path
 from types import SimpleNamespace

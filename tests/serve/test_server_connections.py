@@ -1,7 +1,5 @@
 """Connections that are slow or idle."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 import socket

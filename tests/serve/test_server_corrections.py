@@ -1,7 +1,5 @@
 """Corrections through the API: their effect, validation and storage."""
 
-from __future__ import annotations
-
 import json
 import shutil
 from concurrent.futures import ThreadPoolExecutor

@@ -1,7 +1,5 @@
 """Working on a job as the page does: while it runs, while a correction spreads, with a brush, on its timeline."""
 
-from __future__ import annotations
-
 import time
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path

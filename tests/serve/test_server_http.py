@@ -1,7 +1,5 @@
 """The rules of HTTP, and the description of the API."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import numpy as np

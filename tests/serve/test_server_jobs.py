@@ -1,7 +1,5 @@
 """Jobs from the queue to their end, through crashes and restarts."""
 
-from __future__ import annotations
-
 import json
 import os
 import shutil

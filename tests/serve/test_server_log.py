@@ -1,7 +1,5 @@
 """Log and metrics."""
 
-from __future__ import annotations
-
 import json
 import logging
 import re

@@ -1,7 +1,5 @@
 """Photographs as backgrounds, which have far more pixels than a frame may have."""
 
-from __future__ import annotations
-
 import io
 from pathlib import Path
 from typing import Any

@@ -1,7 +1,5 @@
 """A job becomes a project, and a project a job."""
 
-from __future__ import annotations
-
 import io
 import zipfile
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Jobs with a time range, a frame rate or a crop."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import av

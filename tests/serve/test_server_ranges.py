@@ -1,7 +1,5 @@
 """Corrections through the API: their ranges, their list and their sheet, and deleting any of them."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

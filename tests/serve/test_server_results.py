@@ -1,7 +1,5 @@
 """Results of the server with the real model, which must match those of the command line."""
 
-from __future__ import annotations
-
 import base64
 import io
 import json
@@ -88,7 +86,7 @@ def test_an_anamorphic_video_is_shown_in_its_shape(start: Start, tmp_path: Path)
     assert decode_video(client.get(f"{address}/preview").content)[0].shape == (2 * 64, 128, 3)
     with av.open(io.BytesIO(client.get(f"{address}/results/overlay").content)) as container:
         stream = container.streams.video[0]
-        assert (stream.width, stream.height, stream.sample_aspect_ratio) == (96, 64, Fraction(4, 3))
+        assert (stream.cctx.width, stream.cctx.height, stream.sample_aspect_ratio) == (96, 64, Fraction(4, 3))
 
 
 def test_a_finished_job_reports_its_name_size_and_speed(job: dict[str, object]) -> None:

@@ -1,7 +1,5 @@
 """The limit of the storage, and a full disk."""
 
-from __future__ import annotations
-
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Jobs that releases have stored open with their maps, objects and corrections."""
 
-from __future__ import annotations
-
 import json
 import shutil
 import zipfile
@@ -77,7 +75,7 @@ def test_a_job_gives_its_masks_after_each_redo_and_undo(name: str, prefix: str, 
 
     def check(count: int) -> None:
         expected = np.array(Image.open(STORED / f"{prefix}{count}.png")).reshape(-1, 180, 320)
-        assert min(map(iou, masks(client, job, edges="map") > 0, expected)) > 0.99, f"{count} corrections"
+        assert min(map(iou, masks(client, job, edges="map") > 0, expected, strict=False)) > 0.99, f"{count} corrections"
 
     check(2)
     assert client.post(f"{address}/corrections/redo").is_success
@@ -99,11 +97,11 @@ def test_the_corrections_of_a_job_of_0_7_0_are_listed_limited_and_deleted(start:
     assert client.get(address).json()["corrections"][1]["changed"] == [[frame, frame]]
     expected = released[1].copy()
     expected[frame] = released[2][frame]
-    assert min(map(iou, masks(client, job, edges="map") > 0, expected)) > 0.99
+    assert min(map(iou, masks(client, job, edges="map") > 0, expected, strict=False)) > 0.99
 
     assert client.delete(f"{address}/1").is_success
     expected = np.where(expected != released[1], expected, released[0])
-    assert min(map(iou, masks(client, job, edges="map") > 0, expected)) > 0.97
+    assert min(map(iou, masks(client, job, edges="map") > 0, expected, strict=False)) > 0.97
 
 
 @pytest.mark.heavy

@@ -1,7 +1,5 @@
 """Jobs with names and for commercial use."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

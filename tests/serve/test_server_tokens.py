@@ -1,7 +1,5 @@
 """The commands that serve: when they need a token, and who can read their files. All of them listen on loopback."""
 
-from __future__ import annotations
-
 import os
 import queue
 import re

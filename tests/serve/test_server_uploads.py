@@ -1,7 +1,5 @@
 """Uploads: which are refused, and that they leave no files."""
 
-from __future__ import annotations
-
 import socket
 import struct
 import zlib
@@ -39,7 +37,7 @@ def png_header(width: int, height: int) -> bytes:
 def write_mjpeg(path: Path, size: tuple[int, int], count: int) -> None:
     with av.open(str(path), "w") as container:
         stream = container.add_stream("mjpeg", rate=25)
-        stream.width, stream.height, stream.pix_fmt = *size, "yuvj420p"
+        stream.cctx.width, stream.cctx.height, stream.cctx.pix_fmt = *size, "yuvj420p"
         for _ in range(count):
             container.mux(stream.encode(av.VideoFrame(*size, "yuvj420p")))
         container.mux(stream.encode(None))

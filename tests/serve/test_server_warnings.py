@@ -1,7 +1,5 @@
 """The warnings of jobs and results reach the client."""
 
-from __future__ import annotations
-
 import json
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path

@@ -1,7 +1,5 @@
 """A stand-in for SAM 2 that knows the boxes of `drawn_objects` by their colors, for tests of the code around it."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 import cv2
@@ -55,7 +53,7 @@ class ColorSam:
     def decode_batch(
         self, features: Sequence[Features], points: Sequence[Sequence[PromptPoint]]
     ) -> list[list[Proposal]]:
-        return list(map(self.decode, features, points))
+        return list(map(self.decode, features, points, strict=False))
 
     def decode(self, features: Features, points: Sequence[PromptPoint] = ()) -> list[Proposal]:
         """Return the thing; then, as SAM 2 does, a part that it is surer of, the thing, and all that touches it."""

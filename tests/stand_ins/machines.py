@@ -32,7 +32,8 @@ def name_processor(name: str) -> None:
 def pretend_cores(count: int) -> None:
     """Pretend that this process may use so many of the machine's 64 cores, without a quota."""
     open_patch().setattr(os, "sched_getaffinity", lambda _: set(range(count)), raising=False)
-    answer("os.cpu_count", 64 if sys.platform == "linux" else count)  # only Linux tells the affinity
+    answer("os.process_cpu_count", count)
+    answer("os.cpu_count", 64)
     replace(f"{_MACHINE}._OWN_GROUPS", Path(os.devnull))
 
 
@@ -70,6 +71,11 @@ def remove_home() -> None:
 def pretend_python(path: Path) -> None:
     """Pretend that this program was started by another Python."""
     replace_in_place("sys.executable", str(path))
+
+
+def pretend_python_version(major: int, minor: int) -> None:
+    """Pretend another Python to the messages about missing packages."""
+    replace("isomer.errors.sys", SimpleNamespace(**vars(sys) | {"version_info": (major, minor)}))
 
 
 def register_media_type(suffix: str, media_type: str) -> None:

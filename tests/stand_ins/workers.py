@@ -1,7 +1,5 @@
 """Tasks and sessions for tests of the server: each runs in the worker process in place of the real one."""
 
-from __future__ import annotations
-
 import os
 import time
 from collections.abc import Callable, Iterable, Iterator

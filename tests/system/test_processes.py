@@ -1,7 +1,5 @@
 """Worker processes exit with their parent."""
 
-from __future__ import annotations
-
 import os
 import signal
 import subprocess
@@ -55,7 +53,8 @@ def work(folder):
         stage.file(folder / "file.png")
         stage.folder(folder / "masks")
         print("at work", flush=True)
-        time.sleep(3600)
+        while True:  # one long sleep would miss a signal that comes just before it
+            time.sleep(0.1)
 
 if __name__ == "__main__":
     with process_pool(1, "--workers") as pool:

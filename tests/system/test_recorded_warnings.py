@@ -1,7 +1,5 @@
 """The list of the warnings of a run."""
 
-from __future__ import annotations
-
 import logging
 import warnings
 from concurrent.futures import ThreadPoolExecutor

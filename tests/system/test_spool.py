@@ -1,7 +1,5 @@
 """Temporary files."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """The progress of a job, against the true times of simulated work and the order of real work."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from itertools import groupby
 from pathlib import Path

@@ -1,7 +1,5 @@
 """What composed people hold, what only touches them, and what lies on the screen."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import cv2

@@ -1,7 +1,5 @@
 """What a GPU gets, so that it does not wait for the processor. Only its name stands in for it."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

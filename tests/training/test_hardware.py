@@ -1,7 +1,5 @@
 """Training without shared memory or a GPU, and with wrong SLURM settings."""
 
-from __future__ import annotations
-
 import os
 import pickle
 import subprocess

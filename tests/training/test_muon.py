@@ -44,4 +44,4 @@ def test_it_goes_on_from_its_state():
     resumed.load_state_dict(copy.deepcopy(optimizer.state_dict()))
     step(layer, optimizer)
     step(twin, resumed)
-    assert all(map(torch.equal, layer.parameters(), twin.parameters()))
+    assert all(map(torch.equal, layer.parameters(), twin.parameters(), strict=False))

@@ -1,7 +1,5 @@
 """Composed frames, their motions, and the pool of frames with cached features."""
 
-from __future__ import annotations
-
 import pickle
 from collections import defaultdict
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Pruning, compared with an exhaustive search, and the command `isomer prune`."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import numpy as np

@@ -1,7 +1,5 @@
 """The configs of the paper, on data in the layout of its authors."""
 
-from __future__ import annotations
-
 import shutil
 from collections import Counter
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Finds the videos of a batch, and where the outputs of each go."""
 
-from __future__ import annotations
-
 import glob
 import json
 import os
@@ -39,7 +37,7 @@ def fingerprint_video(video: Video, common_inputs: str) -> str:
     try:
         frames = None if is_input_pipe(video.path) else fingerprint_frames(video.path)
         return fingerprint(common_inputs, frames, files=[project] if has_corrections(project) else [])
-    except (InputError, OSError, ValueError):  # its worker reports that, and the batch goes on
+    except InputError, OSError, ValueError:  # its worker reports that, and the batch goes on
         return fingerprint(common_inputs)
 
 
@@ -179,7 +177,7 @@ def _outputs_listed(manifest: Path) -> set[Path]:
     try:
         videos = json.loads(manifest.read_text(encoding="utf-8"))["videos"]
         return {Path(output) for record in videos.values() for output in record["outputs"]}
-    except (OSError, ValueError, KeyError, TypeError, AttributeError, RecursionError):
+    except OSError, ValueError, KeyError, TypeError, AttributeError, RecursionError:
         return set()
 
 

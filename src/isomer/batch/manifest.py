@@ -1,12 +1,10 @@
 """The manifest of a batch: a file with the state of each video, from which a later run resumes."""
 
-from __future__ import annotations
-
 import json
 import time
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field, replace
-from enum import Enum
+from enum import StrEnum
 from pathlib import Path
 from typing import Any
 
@@ -25,7 +23,7 @@ _KINDS: dict[str, tuple[type, ...]] = {
 _SAVE_INTERVAL = 1.0  # seconds: with thousands of videos, writing the file takes a while
 
 
-class VideoState(str, Enum):
+class VideoState(StrEnum):
     """State of a video: `pending`, then `done` or `failed`."""
 
     pending = "pending"
@@ -157,7 +155,7 @@ def _no_manifest(path: Path) -> InputError:
 
 def _record(content: dict[str, Any]) -> VideoRecord:
     """Return the record from its JSON. Invalid values raise KeyError, TypeError or ValueError."""
-    record = VideoRecord(**content | {"state": VideoState(content["state"])})
+    record = VideoRecord(**dict[str, Any](content, state=VideoState(content["state"])))
     for key, value in record.to_dict().items():
         if key in _KINDS and not isinstance(value, _KINDS[key]):
             raise TypeError(key)

@@ -1,7 +1,5 @@
 """Options of a batch, and of its workers."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, replace
 from pathlib import Path
 

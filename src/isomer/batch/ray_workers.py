@@ -1,7 +1,5 @@
 """Workers of a batch in processes of Ray, on this machine or a cluster."""
 
-from __future__ import annotations
-
 import logging
 import math
 import os

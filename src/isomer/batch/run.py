@@ -1,7 +1,5 @@
 """Segment many videos: one after the other in this process, or in parallel with Ray."""
 
-from __future__ import annotations
-
 import logging
 import shutil
 import warnings

@@ -10,8 +10,6 @@ begin at those frames. If the tracker does not restart at the end of a shard, th
 and the shards that it has covered are skipped.
 """
 
-from __future__ import annotations
-
 import math
 from dataclasses import dataclass
 

@@ -1,7 +1,5 @@
 """Tasks of a batch. The outcome of a task completes its video or adds the next tasks."""
 
-from __future__ import annotations
-
 import logging
 from collections import deque
 from collections.abc import Callable, Sequence

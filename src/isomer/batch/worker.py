@@ -1,7 +1,5 @@
 """Worker of a batch: loads the model once, then runs tasks, which segment videos and shards."""
 
-from __future__ import annotations
-
 import logging
 import os
 import shutil
@@ -158,7 +156,7 @@ class BatchWorker:
 
     def _draw_rest(
         self, video: Video, shard: Shard, results: Results, work: StoredWork, state_file: Path | None
-    ) -> Generator[FrameMaps, None, None]:
+    ) -> Generator[FrameMaps]:
         """Yield the maps of a shard that its results lack."""
         options, stride, position = self._options, self._options.stride, shard.start + len(results)
 

@@ -1,7 +1,5 @@
 """Arguments that several commands share, and how a command prints its result."""
 
-from __future__ import annotations
-
 import argparse
 import json
 import logging
@@ -11,7 +9,7 @@ from dataclasses import replace
 from functools import partial
 from pathlib import Path
 from types import MappingProxyType
-from typing import Any, TypeVar
+from typing import Any
 
 from isomer.cli._parser import StoreValues
 from isomer.errors import ArgumentWarning, InputError, format_command, printable
@@ -20,8 +18,6 @@ from isomer.options.option_group import Option, OptionGroup, get_options
 from isomer.options.spelling import spell_words
 from isomer.serve.options import Limits
 from isomer.system.addresses import hide_credentials
-
-_Group = TypeVar("_Group", bound=OptionGroup)
 
 TRAINING = ("train", "torch", "safetensors", "lightning_fabric", "pydantic", "yaml", "tensorboard")
 """Extra and packages that the commands for training need."""
@@ -237,7 +233,7 @@ def add_server_options(parser: argparse.ArgumentParser, **limits: int) -> None:
     add_options(parser, Limits, title=_LIMITS, defaults=limits)
 
 
-def parse_options(group: type[_Group], arguments: argparse.Namespace) -> _Group:
+def parse_options[Group: OptionGroup](group: type[Group], arguments: argparse.Namespace) -> Group:
     """Return a group with the options of a command line; those that the command lacks have their defaults."""
     return group.from_dict(vars(arguments))
 

@@ -1,7 +1,5 @@
 """No file is replaced unnoticed: a terminal gets a question or a free name, and a script gets a last line."""
 
-from __future__ import annotations
-
 import argparse
 import sys
 from collections.abc import Sequence

@@ -1,7 +1,5 @@
 """Parser of a command line: arguments in any order, one-line errors, and a short help beside the whole one."""
 
-from __future__ import annotations
-
 import argparse
 import re
 import shutil
@@ -86,19 +84,12 @@ class CommandParser(Parser):
     """Parser of one command: accepts arguments between options."""
 
     _has_short_help = False
-    _is_parsing = False  # argparse's intermixed parsing calls `parse_known_args` again for each of its two passes
 
     def parse_known_args(self, args: Any = None, namespace: Any = None) -> Any:
         """Parse as `parse_known_intermixed_args` does."""
-        if self._is_parsing:
-            return super().parse_known_args(args, namespace)
-        self._is_parsing = True
         lists = {flag for action in self._actions if action.nargs == "+" for flag in action.option_strings}
-        words = _protect_names(_separate_lists(args, lists & _LISTS_WITHOUT_FILES))
-        try:
-            return self.parse_known_intermixed_args(words, namespace)
-        finally:
-            self._is_parsing = False
+        words = _separate_lists(args, lists & _LISTS_WITHOUT_FILES)
+        return self.parse_known_intermixed_args(words, namespace)
 
     def add_help_arguments(self) -> None:
         """Add --help and, if that leaves out options, --help-all; set the usage line."""
@@ -185,11 +176,3 @@ def _separate_lists(words: Sequence[str], flags: Collection[str]) -> list[str]:
         else:
             rest += [word] if "@" in word else [value for value in word.split(",") if value]  # a point has commas
     return inputs + rest
-
-
-def _protect_names(words: list[str]) -> list[str]:
-    """Put `./` before names behind `--` that begin with a dash: the second pass would read them as options."""
-    end = words.index("--") if "--" in words else len(words)
-    return words[:end] + [
-        f"./{word}" if word.startswith("-") and word not in ("-", "--") else word for word in words[end:]
-    ]

@@ -1,7 +1,5 @@
 """Signals that end a command: like Ctrl-C, they leave no partial files."""
 
-from __future__ import annotations
-
 import signal
 import threading
 from types import FrameType

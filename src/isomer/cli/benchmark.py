@@ -5,8 +5,6 @@ part of the network. With --against, it measures two sets of options in turn and
 `isomer benchmark --against backend=torch`.
 """
 
-from __future__ import annotations
-
 import argparse
 from collections.abc import Iterator
 from dataclasses import replace

@@ -4,8 +4,6 @@ For bash: `isomer completion bash > ~/.local/share/bash-completion/completions/i
 `_isomer` in a folder of $fpath. New shells use it.
 """
 
-from __future__ import annotations
-
 import argparse
 from pathlib import Path
 

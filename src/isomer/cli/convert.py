@@ -7,8 +7,6 @@ Overlays, cutouts and project files need --video. A background, a title, a rim o
 `isomer segment`.
 """
 
-from __future__ import annotations
-
 import argparse
 from pathlib import Path
 

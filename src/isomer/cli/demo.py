@@ -5,8 +5,6 @@ page's address keeps its other users out. Ctrl-C stops the server. Videos and co
 them on the page.
 """
 
-from __future__ import annotations
-
 import argparse
 import logging
 import sys

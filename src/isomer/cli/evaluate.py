@@ -1,7 +1,5 @@
 """Score masks or saliency maps against annotations."""
 
-from __future__ import annotations
-
 import argparse
 from pathlib import Path
 

@@ -6,8 +6,6 @@ OpenVINO file as --model, and then need no PyTorch. `--format package` writes a 
 that reads its weights from that checkpoint.
 """
 
-from __future__ import annotations
-
 import argparse
 from pathlib import Path
 

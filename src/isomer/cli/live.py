@@ -12,7 +12,7 @@ import re
 from contextlib import ExitStack, closing, suppress
 from dataclasses import replace
 from pathlib import Path
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from isomer.cli._arguments import (
     add_number,
@@ -99,7 +99,9 @@ def run(arguments: argparse.Namespace) -> int:
         if options.hiding:
             print_next_step(arguments, _describe_hiding(options))
         with show_progress(not arguments.quiet):
-            segmenter = Segmenter(**options.as_dict(SegmenterOptions) | {"tracking": 0}, commercial=options.commercial)
+            segmenter = Segmenter(
+                **dict[str, Any](options.as_dict(SegmenterOptions), tracking=0), commercial=options.commercial
+            )
             segmenter.warm_up(*source.size)
         results = segmenter.live(
             source, options.threshold if options.objects else None, for_hiding=options.hiding is not None

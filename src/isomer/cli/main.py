@@ -1,7 +1,5 @@
 """The `isomer` command; each file of this folder without an underscore is one of its commands."""
 
-from __future__ import annotations
-
 import argparse
 import atexit
 import errno

@@ -3,8 +3,6 @@
 `isomer models download` fetches the detector in advance, so that object names and hiding work offline.
 """
 
-from __future__ import annotations
-
 import argparse
 
 from isomer.weights import DEFAULT_MODEL, NETWORKS

@@ -4,8 +4,6 @@ Give an ID to `isomer segment --keep` to keep only that object. -o saves a proje
 `isomer correct`.
 """
 
-from __future__ import annotations
-
 import argparse
 from pathlib import Path
 

@@ -4,8 +4,6 @@ Videos become OUT/<sequence>/{frames,masks,flow}; with --stills, images become O
 resume. OUT may be IN, to add flow to converted sequences. Unreadable sequences are left out; the exit code is then 1.
 """
 
-from __future__ import annotations
-
 import argparse
 from pathlib import Path
 

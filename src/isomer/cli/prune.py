@@ -4,8 +4,6 @@ It removes channels that the other channels can replace, and adjusts the remaini
 the channels on the training samples of CONFIG, a config file of `isomer train`. See docs/training.md.
 """
 
-from __future__ import annotations
-
 import argparse
 from pathlib import Path
 

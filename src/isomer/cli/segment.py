@@ -4,8 +4,6 @@ Without options it writes an overlay next to the video: clip.mp4 gives clip_over
 format: -o out.webm writes a cutout. `isomer batch` segments several videos.
 """
 
-from __future__ import annotations
-
 import argparse
 import time
 from dataclasses import replace

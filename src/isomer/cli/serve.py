@@ -5,8 +5,6 @@ printed. The API is described in docs/server.md and at /openapi.json. Jobs survi
 they expire.
 """
 
-from __future__ import annotations
-
 import argparse
 from pathlib import Path
 

@@ -4,8 +4,6 @@ OUT is a video if it ends in .mp4, otherwise a folder with the sequences 00000, 
 and `flow` (16-bit KITTI PNGs). The scene is a car in a landscape; --cutouts and --backgrounds replace it.
 """
 
-from __future__ import annotations
-
 import argparse
 from pathlib import Path
 

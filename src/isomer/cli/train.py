@@ -5,8 +5,6 @@ the package, or the `last.pt` of a run. Ctrl-C saves that file, from which --res
 docs/training.md.
 """
 
-from __future__ import annotations
-
 import argparse
 import os
 

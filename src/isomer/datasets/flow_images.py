@@ -1,7 +1,5 @@
 """The inputs of the paper's code: frames and stored flow images, paired and stretched as the authors do it."""
 
-from __future__ import annotations
-
 import io
 import warnings
 from collections.abc import Iterable, Sequence

@@ -1,7 +1,5 @@
 """Images and folders of a dataset, without the files that other programs leave there."""
 
-from __future__ import annotations
-
 import os
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """The table `labels.tsv`, in which `isomer.recipes.label_clips` lists what became of each file."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from pathlib import Path
 from typing import NamedTuple

@@ -1,11 +1,9 @@
 """Finding the frames and masks of a dataset in the folder layouts in use."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterable, Sequence
 from pathlib import Path
-from typing import Literal, TypeVar
+from typing import Literal
 
 from isomer.datasets.images import list_folders, list_images
 from isomer.datasets.masks import RECOGNIZE, MaskValues
@@ -59,7 +57,6 @@ _SPLITS: dict[Purpose, tuple[str, ...]] = {"train": ("train",), "test": ("test",
 
 _OBJECT = re.compile("[1-9][0-9]?")
 
-_Found = TypeVar("_Found")
 
 Folders = dict[str, Path]
 """Folders by the name of their sequence."""
@@ -151,9 +148,9 @@ def _parse_layout(layout: str) -> tuple[str, str]:
     return frames, masks
 
 
-def _search(
-    root: Path, find: Callable[[Path], dict[str, _Found]], purpose: Purpose, *, is_inner: bool = False
-) -> dict[str, _Found]:
+def _search[Found](
+    root: Path, find: Callable[[Path], dict[str, Found]], purpose: Purpose, *, is_inner: bool = False
+) -> dict[str, Found]:
     """Search a folder, then the folders in it, where downloads have `train` or `Testset`."""
     if not root.is_dir():
         raise InputError(f"{root}: no such folder; check the path")

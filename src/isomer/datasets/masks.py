@@ -1,7 +1,5 @@
 """Reading the masks of datasets: which values are object, background or unknown."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass

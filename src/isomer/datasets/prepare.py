@@ -5,8 +5,6 @@ appears with all its frames and masks, then gets its flow pair by pair. So an in
 sequence, such as a rendered one, can get flow for more temporal steps.
 """
 
-from __future__ import annotations
-
 import shutil
 from collections.abc import Callable, Iterator, Sequence
 from concurrent.futures import as_completed

@@ -1,7 +1,5 @@
 """Videos with masks and stored optical flow, as folders of images."""
 
-from __future__ import annotations
-
 import warnings
 from bisect import bisect_left, bisect_right
 from collections import defaultdict

@@ -1,10 +1,7 @@
 """Choosing some of a dataset's sequences: by name, by a list, by a split."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from pathlib import Path, PurePosixPath
-from typing import TypeVar
 
 from isomer.errors import InputError, reason, suggestion
 from isomer.media.images.files import IMAGE_SUFFIXES
@@ -34,10 +31,8 @@ DAVIS16_VAL = (
 )
 """The 20 validation sequences of DAVIS-2016."""
 
-T = TypeVar("T")
 
-
-def select_sequences(
+def select_sequences[T](
     dataset: str | Path, sequences: Mapping[str, T], names: Sequence[str] = (), exclude: Sequence[str] = ()
 ) -> dict[str, T]:
     """Return the named sequences, by default all, without those to exclude, in the dataset's order.
@@ -67,7 +62,7 @@ def read_split(path: str | Path) -> list[str]:
     return names
 
 
-def _resolve(dataset: str | Path, sequences: Mapping[str, T], names: Iterable[str]) -> set[str]:
+def _resolve[T](dataset: str | Path, sequences: Mapping[str, T], names: Iterable[str]) -> set[str]:
     selected: list[str] = []
     for name in names:
         if (folder := _sequence_name(name)) in sequences:

@@ -1,7 +1,5 @@
 """Scoring folders of predictions against the annotations of a dataset."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Pairing the predictions of a method with the annotated frames that a protocol counts."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Plots of an evaluation, with matplotlib (the extra `plots`)."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from pathlib import Path
 from typing import Any

@@ -1,7 +1,5 @@
 """Named protocols: which frames count, which thresholds and sizes apply, and what is averaged."""
 
-from __future__ import annotations
-
 from dataclasses import asdict, dataclass
 from typing import Literal
 

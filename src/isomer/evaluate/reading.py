@@ -1,7 +1,5 @@
 """Reading predictions, with notes on values that are probably not meant."""
 
-from __future__ import annotations
-
 from collections import Counter
 from pathlib import Path
 

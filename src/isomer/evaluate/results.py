@@ -1,7 +1,5 @@
 """Results of an evaluation: values of frames, scores of sequences, means over sequences, averaged curves."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Scoring the predictions of one method for one sequence."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Any
 

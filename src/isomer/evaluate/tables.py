@@ -1,7 +1,5 @@
 """Evaluations as tables for the terminal, CSV, JSON and LaTeX. Each names its protocol."""
 
-from __future__ import annotations
-
 import csv
 import io
 import json

@@ -1,11 +1,8 @@
 """Optical flow from each frame of a video to the frame before, along which objects are tracked."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from itertools import groupby
 from operator import itemgetter
-from typing import TypeVar
 
 import numpy as np
 from numpy.typing import NDArray
@@ -14,8 +11,6 @@ from isomer.flow.cuts import split_into_shots
 from isomer.flow.dis import DISFlow
 from isomer.flow.estimator import Flow
 from isomer.media import Frame
-
-_AnyFrame = TypeVar("_AnyFrame", bound=Frame)
 
 
 class BackwardFlow:
@@ -34,7 +29,7 @@ class BackwardFlow:
         return None if previous is None or starts_shot else self._dis.estimate_gray(self._previous, previous)
 
 
-def add_backward_flow(frames: Iterable[_AnyFrame]) -> Iterator[tuple[_AnyFrame, Flow | None]]:
+def add_backward_flow[AnyFrame: Frame](frames: Iterable[AnyFrame]) -> Iterator[tuple[AnyFrame, Flow | None]]:
     """Yield each frame of a video with the flow to the frame before; None at the start of a shot."""
     estimate = BackwardFlow()
     for _, shot in groupby(split_into_shots(frames), key=itemgetter(0)):

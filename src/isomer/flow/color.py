@@ -1,7 +1,5 @@
 """Color images of optical flow: the hue is the direction, the saturation the speed (Baker et al., IJCV 2011)."""
 
-from __future__ import annotations
-
 import cv2
 import numpy as np
 from numpy.typing import NDArray

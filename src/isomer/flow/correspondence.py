@@ -1,7 +1,5 @@
 """Correspondences between frames: optical flow with its confidence."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from functools import cached_property
 from itertools import accumulate, pairwise

@@ -1,7 +1,5 @@
 """Create flow estimators by name."""
 
-from __future__ import annotations
-
 from isomer.flow.dis import DISFlow
 from isomer.flow.estimator import FlowEstimator
 from isomer.flow.raft import RAFTFlow

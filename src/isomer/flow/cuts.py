@@ -1,11 +1,9 @@
 """Find the cuts of a video, and its blank and repeated frames. A flash, a fade or a quick pan is no cut."""
 
-from __future__ import annotations
-
 from collections import deque
 from collections.abc import Iterable, Iterator
 from itertools import chain, islice
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 
 import cv2
 import numpy as np
@@ -14,8 +12,6 @@ from numpy.typing import NDArray
 from isomer.media import Frame
 from isomer.media.images.decoded import DecodedImage, as_decoded
 from isomer.media.images.yuv import halve
-
-_AnyFrame = TypeVar("_AnyFrame", bound=Frame)
 
 _MAX_COLOR_DISTANCE = 0.2
 """Largest Bhattacharyya distance between the color histograms of two frames that show the same in the same light.
@@ -50,7 +46,7 @@ def find_cuts(frames: Iterable[Frame]) -> list[int]:
     return list(starts.values())[1:]
 
 
-def split_into_shots(frames: Iterable[_AnyFrame]) -> Iterator[tuple[int, int, _AnyFrame]]:
+def split_into_shots[AnyFrame: Frame](frames: Iterable[AnyFrame]) -> Iterator[tuple[int, int, AnyFrame]]:
     """Yield (shot, position, frame) for every frame; a new shot starts at every cut.
 
     There is a cut where both the colors and the shapes change, unless the frame is brighter and the scene soon returns,
@@ -58,7 +54,7 @@ def split_into_shots(frames: Iterable[_AnyFrame]) -> Iterator[tuple[int, int, _A
     the frames around them are compared. But a frame of another size always does: the bars around it have changed.
     """
     remaining = ((position, frame, _create_thumbnail(frame.decoded)) for position, frame in enumerate(frames))
-    upcoming: deque[tuple[int, _AnyFrame, _Thumbnail]] = deque()
+    upcoming: deque[tuple[int, AnyFrame, _Thumbnail]] = deque()
     shot, earlier, previous, size = 0, None, None, None
 
     def read_ahead(count: int) -> Iterator[_Thumbnail]:
@@ -101,7 +97,9 @@ def is_repeated(first: NDArray[np.uint8], second: NDArray[np.uint8]) -> bool:
 def is_repeated_frame(first: Frame, second: Frame) -> bool:
     """Whether two frames differ only by the noise of compression."""
     planes, others = first.decoded.planes, second.decoded.planes
-    return first.size == second.size and len(planes) == len(others) and all(map(is_repeated, planes, others))
+    return (
+        first.size == second.size and len(planes) == len(others) and all(map(is_repeated, planes, others, strict=False))
+    )
 
 
 def _has_same_means(first: NDArray[np.uint8], second: NDArray[np.uint8]) -> bool:

@@ -1,7 +1,5 @@
 """DIS optical flow (Kroeger et al., ECCV 2016) from OpenCV: the default, because it is fast and needs no weights."""
 
-from __future__ import annotations
-
 from typing import Literal
 
 import cv2

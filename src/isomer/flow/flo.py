@@ -1,7 +1,5 @@
 """Optical flow in Middlebury `.flo` files."""
 
-from __future__ import annotations
-
 import struct
 from pathlib import Path
 

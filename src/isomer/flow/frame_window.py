@@ -1,7 +1,5 @@
 """Frames of one shot in any order, with the optical flow between them."""
 
-from __future__ import annotations
-
 from abc import ABC, abstractmethod
 from collections import OrderedDict
 

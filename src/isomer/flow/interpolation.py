@@ -3,8 +3,6 @@
 Where little moves, the average of two warped maps is about as good as a map of the network, and much cheaper.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from functools import cached_property
 

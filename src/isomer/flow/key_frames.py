@@ -4,8 +4,6 @@ A key frame is one in which a network draws the objects; the frames between two 
 tracker, the frames selected here are only eligible: it takes some of them, and adds others.
 """
 
-from __future__ import annotations
-
 from collections import deque
 from collections.abc import Iterable, Iterator
 from itertools import groupby, islice

@@ -1,7 +1,5 @@
 """Optical flow in 16-bit PNGs, the format of the KITTI benchmark: steps of 1/64 pixel up to 512 pixels."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import cv2
@@ -35,4 +33,4 @@ def read_kitti_flow(path: str | Path) -> Flow:
         raise InputError(f"{path}: not optical flow as a 16-bit PNG; compute it again with isomer prepare")
     flow = (np.asarray(values[..., :0:-1], np.float32) - 2**15) / 64
     flow[values[..., 0] == 0] = 0
-    return flow.astype(np.float32)
+    return np.asarray(flow, np.float32)

@@ -3,8 +3,6 @@
 The detail network was trained on these cues: keep their values.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from functools import reduce
 

@@ -1,7 +1,5 @@
 """Inputs of the network: each key frame with a color image of its optical flow."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import replace
 from functools import partial

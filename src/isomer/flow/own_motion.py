@@ -1,7 +1,5 @@
 """What moves on its own, unlike the background, which moves with the camera."""
 
-from __future__ import annotations
-
 import cv2
 import numpy as np
 

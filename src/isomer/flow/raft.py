@@ -1,7 +1,5 @@
 """RAFT-small optical flow (Teed & Deng, ECCV 2020): better than DIS, and many times slower."""
 
-from __future__ import annotations
-
 import cv2
 import numpy as np
 from numpy.typing import NDArray

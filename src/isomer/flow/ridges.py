@@ -1,7 +1,5 @@
 """Ridges: the pixels of lines that are thinner than five pixels, and brighter or darker than both of their sides."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 import cv2

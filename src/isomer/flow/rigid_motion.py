@@ -4,8 +4,6 @@ Optical flow is too coarse for limbs and ropes. But it gives the motion of a lar
 are aligned by that differ only in what moves by itself.
 """
 
-from __future__ import annotations
-
 from functools import lru_cache
 
 import cv2

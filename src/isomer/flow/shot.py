@@ -1,7 +1,5 @@
 """The frames between two cuts: read from a video in any order."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable
 from functools import lru_cache
 from weakref import WeakValueDictionary

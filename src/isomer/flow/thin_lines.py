@@ -1,7 +1,5 @@
 """Thin straight lines beside an object that move unlike the backdrop, as ropes, leashes and rods do."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
@@ -105,6 +103,6 @@ def _read_along(
     length = np.hypot(*(end - start))
     along, offsets = (end - start) / length, np.arange(-_FLANK[1], _FLANK[1] + 1)
     points = np.rint(start + np.arange(length)[:, None, None] * along + offsets[:, None] * along[::-1] * (1, -1))
-    strip = cv2.remap(ridges, points.astype(np.float32), None, cv2.INTER_NEAREST) > 0  # type: ignore[call-overload]
+    strip = cv2.remap(ridges, points.astype(np.float32), None, cv2.INTER_NEAREST) > 0
     on_line = strip & (np.abs(offsets) <= 1)
     return on_line.any(1).mean(), strip[:, np.abs(offsets) >= _FLANK[0]].mean(), points[on_line].astype(np.intp)

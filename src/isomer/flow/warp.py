@@ -1,9 +1,7 @@
 """Warp images and maps along the optical flow."""
 
-from __future__ import annotations
-
 from functools import lru_cache
-from typing import Any, TypeVar
+from typing import Any
 
 import cv2
 import numpy as np
@@ -15,10 +13,8 @@ from isomer.masks import WHOLE, Window
 MAX_REMAP_SIDE = 32_766
 """Longest side of an image, in pixels, that OpenCV's `remap` takes."""
 
-_Image = TypeVar("_Image", NDArray[np.uint8], NDArray[np.float32])
 
-
-def warp_backward(other: _Image, flow: Flow) -> _Image:
+def warp_backward[Image: (NDArray[np.uint8], NDArray[np.float32])](other: Image, flow: Flow) -> Image:
     """Return an image or map [h, w] of another frame as it appears in this frame.
 
     Args:
@@ -41,7 +37,7 @@ def locate_sources(flow: Flow, shape: tuple[int, ...], window: Window = WHOLE) -
     return sources
 
 
-def look_up(other: _Image, coordinates: NDArray[np.float32]) -> _Image:
+def look_up[Image: (NDArray[np.uint8], NDArray[np.float32])](other: Image, coordinates: NDArray[np.float32]) -> Image:
     """Return the values of an image or map at the result of `locate_sources`; its border pixels continue outside."""
     no_map: Any = None  # OpenCV's stubs do not know that the second map may be None
     if max(*other.shape, *coordinates.shape) > MAX_REMAP_SIDE:

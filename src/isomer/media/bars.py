@@ -5,8 +5,6 @@ wide, and end in straight, sharp seams. They are either pure black, which no fil
 copy of the picture. Subtitles and logos may lie in them, but no object.
 """
 
-from __future__ import annotations
-
 import logging
 import math
 from collections import deque
@@ -14,7 +12,6 @@ from collections.abc import Generator, Iterable, Iterator, Sequence
 from contextlib import closing
 from functools import cached_property
 from itertools import islice, product
-from typing import TypeVar
 
 import cv2
 import numpy as np
@@ -27,7 +24,6 @@ from isomer.options.values import MIN_CROP
 
 _log = logging.getLogger(__name__)
 
-_AnyFrame = TypeVar("_AnyFrame", bound=Frame)
 _Gray = NDArray[np.uint8]
 
 _MAX_WAITING, _MAX_WAITING_PIXELS = 96, 2**26  # frames for which new bars are on trial, and their pixels together
@@ -69,9 +65,9 @@ class _Brightness:
         return np.asarray(cv2.subtract(luma, np.full(1, self._black, np.float64)), np.uint8) if self._black else luma
 
 
-def mark_bars(
-    frames: Iterable[_AnyFrame], known: Sequence[Window | None] = (), *, waits: bool = True
-) -> Iterator[_AnyFrame]:
+def mark_bars[AnyFrame: Frame](
+    frames: Iterable[AnyFrame], known: Sequence[Window | None] = (), *, waits: bool = True
+) -> Iterator[AnyFrame]:
     """Yield the frames of a video, each with its `picture`: the rows and columns inside its bars.
 
     Bars last for as long as their seams show, or until an object enters them. New bars are on trial for some frames,
@@ -89,7 +85,7 @@ def mark_bars(
         seams = picture or _follow_seams(_Brightness(frame), seams)
         yield _mark(frame, picture)
 
-    waiting, trial = deque[_AnyFrame](), 0  # the number of frames that are left of the trial
+    waiting, trial = deque[AnyFrame](), 0  # the number of frames that are left of the trial
     for frame in frames:
         gray = _Brightness(frame)
         max_waiting = min(_MAX_WAITING, _MAX_WAITING_PIXELS // gray.size) if waits else 0
@@ -108,7 +104,7 @@ def mark_bars(
     yield from _release(waiting, picture if len(waiting) > 1 else None)
 
 
-def report_bars(frames: Generator[_AnyFrame, None, None], name: str) -> Generator[_AnyFrame, None, None]:
+def report_bars[AnyFrame: Frame](frames: Generator[AnyFrame], name: str) -> Generator[AnyFrame]:
     """Yield the frames of a video, and log one line at the first that has bars."""
     with closing(frames):
         for frame in frames:
@@ -135,11 +131,11 @@ def has_blurred_bars(frame: Frame) -> bool:
     return bool(samples and np.median(np.hstack(samples)) >= _NOISE)
 
 
-def _mark(frame: _AnyFrame, picture: Window | None) -> _AnyFrame:
+def _mark[AnyFrame: Frame](frame: AnyFrame, picture: Window | None) -> AnyFrame:
     return frame if frame.picture == picture else frame.replace(picture=picture)
 
 
-def _release(waiting: deque[_AnyFrame], picture: Window | None, keep: int = 0) -> Iterator[_AnyFrame]:
+def _release[AnyFrame: Frame](waiting: deque[AnyFrame], picture: Window | None, keep: int = 0) -> Iterator[AnyFrame]:
     while len(waiting) > keep:
         yield _mark(waiting.popleft(), picture)
 

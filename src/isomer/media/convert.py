@@ -1,12 +1,10 @@
 """Conversion of masks to other formats."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from fractions import Fraction
 from pathlib import Path
-from typing import TYPE_CHECKING
+from typing import Unpack
 
 from isomer.errors import InputError
 from isomer.media.annotations.mask_sequences import ImageMasks
@@ -21,9 +19,6 @@ from isomer.media.writing.frames import warn_if_empty, write_all
 from isomer.options import MaskAdjustments, VideoOptions, parse_fps
 from isomer.options.keywords import LayerKeywords, read_keywords, show_keywords
 from isomer.options.option_group import is_given
-
-if TYPE_CHECKING:
-    from typing_extensions import Unpack
 
 _FORMATS = {
     "": "masks",

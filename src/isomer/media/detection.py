@@ -1,7 +1,5 @@
 """Images and videos, recognized by their first bytes."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 
@@ -77,6 +75,6 @@ def is_video(path: Path) -> bool:
             return False
         with open_container(path, VideoOptions.max_pixels) as container:
             select_video_stream(container, path)
-    except (InputError, OSError):
+    except InputError, OSError:
         return False
     return True

@@ -1,12 +1,10 @@
 """A frame, and the sources that frames come from."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, field
 from fractions import Fraction
 from pathlib import Path
-from typing import Any, NamedTuple, Protocol, TypeVar, cast
+from typing import Any, NamedTuple, Protocol, cast
 
 import numpy as np
 from numpy.typing import NDArray
@@ -24,8 +22,6 @@ LARGE_FRAME = 2**22
 
 Pixels = NDArray[np.unsignedinteger[Any]]
 """Image with or without colors and alpha: uint8, or uint16 if the source has more than 8 bits per channel."""
-
-_AnyFrame = TypeVar("_AnyFrame", bound="Frame")
 
 
 @dataclass(frozen=True)
@@ -67,7 +63,7 @@ class Frame:
         """Size of the image as (width, height)."""
         return self.decoded.size
 
-    def replace(self: _AnyFrame, **changes: object) -> _AnyFrame:
+    def replace[AnyFrame: Frame](self: AnyFrame, **changes: object) -> AnyFrame:
         """Return the frame with other values; unlike `dataclasses.replace`, this computes no array."""
         values: dict[str, Any] = vars(self) | changes
         return type(self)(**values)
@@ -85,7 +81,7 @@ class Frame:
         load = load_image16 if self.load_image16 else None
         return Frame(self.index, image, self.time, self.name, self.duration, load, input_alpha=alpha)
 
-    def with_edits(self: _AnyFrame) -> _AnyFrame:
+    def with_edits[AnyFrame: Frame](self: AnyFrame) -> AnyFrame:
         """Return the frame with plain arrays where a user has edited a lazy one, so that outputs show the edits."""
         lazy = {name: value for name, value in vars(self).items() if isinstance(value, LazyArray)}
         return self.replace(**{name: value.array for name, value in lazy.items() if value.is_edited})

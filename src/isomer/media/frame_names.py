@@ -1,7 +1,5 @@
 """File names of frames and masks: which number counts the frames, and which mask belongs to which frame."""
 
-from __future__ import annotations
-
 import re
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Mapping, Sequence

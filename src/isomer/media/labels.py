@@ -1,7 +1,5 @@
 """Label maps: the object ID at each pixel."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 import cv2

@@ -1,29 +1,25 @@
 """Arrays of a frame's size that are computed at their first use."""
 
-from __future__ import annotations
-
 import zlib
 from abc import ABC, abstractmethod
-from typing import Any, Generic, TypeVar
+from typing import Any
 
 import numpy as np
 from numpy.typing import NDArray
 
-_Value = TypeVar("_Value", bound=np.generic)
 
-
-class LazyArray(ABC, Generic[_Value]):
+class LazyArray[Value: np.generic](ABC):
     """Compact data, such as YUV planes or 8-bit alpha, from which a `lazy_field` computes its array."""
 
-    _array: NDArray[_Value] | None = None
+    _array: NDArray[Value] | None = None
     _checksum = 0
 
     @abstractmethod
-    def compute(self) -> NDArray[_Value]:
+    def compute(self) -> NDArray[Value]:
         """Return the array, contiguous."""
 
     @property
-    def array(self) -> NDArray[_Value]:
+    def array(self) -> NDArray[Value]:
         """The array, the same one each time."""
         if self._array is None:
             array = self.compute()

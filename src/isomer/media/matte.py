@@ -1,7 +1,5 @@
 """The alpha of a frame in 8 bits, from which its float maps are computed at their first use."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 import cv2

@@ -1,7 +1,5 @@
 """Recognize an even green or blue screen, for the key of the maps and for the removal of its spill."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 import cv2

@@ -1,7 +1,5 @@
 """Masks as packed bits, 64 pixels per word, for fast counting, shifting and dilation."""
 
-from __future__ import annotations
-
 import math
 from collections.abc import Sequence
 

@@ -1,7 +1,5 @@
 """The 256 levels of a saliency map: their values in [0, 1], and the number of pixels of each."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import dataclass
 from functools import cached_property, lru_cache

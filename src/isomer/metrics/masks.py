@@ -1,7 +1,5 @@
 """Region similarity J and boundary accuracy F."""
 
-from __future__ import annotations
-
 import math
 
 from isomer.metrics import bits

@@ -1,10 +1,8 @@
 """Base classes of the measures, and the pair of prediction and annotation that they measure."""
 
-from __future__ import annotations
-
 from abc import ABC, abstractmethod
 from functools import cached_property
-from typing import Any, Generic, TypeVar
+from typing import Any
 
 import cv2
 import numpy as np
@@ -14,8 +12,6 @@ from isomer.errors import InputError
 from isomer.metrics import bits, sequence_score
 from isomer.metrics.levels import LevelCounts, Scale, count_levels, stretched_scale
 from isomer.metrics.sequence_score import SequenceScore
-
-Result = TypeVar("Result", covariant=True)
 
 MASK_THRESHOLD = 128
 """Level above which a prediction is foreground, and an annotation is salient."""
@@ -71,7 +67,7 @@ class FramePair:
         return count_levels(self.prediction, self.salient, self.scale)
 
 
-class Measure(ABC, Generic[Result]):
+class Measure[Result](ABC):
     """Measure of one sequence, computed frame by frame.
 
     Attributes:

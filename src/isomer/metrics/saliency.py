@@ -1,7 +1,5 @@
 """Mean absolute error, F-measure and E-measure, computed from the number of pixels of each level."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 import numpy as np

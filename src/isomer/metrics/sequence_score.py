@@ -1,7 +1,5 @@
 """Mean, recall and decay over a sequence, as DAVIS-2016 defines them."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """Temporal stability T."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import cv2

@@ -1,7 +1,5 @@
 """S-measure."""
 
-from __future__ import annotations
-
 import math
 
 import cv2

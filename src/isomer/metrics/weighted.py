@@ -1,7 +1,5 @@
 """Weighted F-measure."""
 
-from __future__ import annotations
-
 from itertools import product
 
 import cv2

@@ -1,7 +1,5 @@
 """Cards of models: descriptions of files with weights, in Markdown."""
 
-from __future__ import annotations
-
 import re
 import shlex
 from collections.abc import Mapping

@@ -1,7 +1,5 @@
 """Configuration of a network; does not need PyTorch."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass, field, fields
 from typing import Any, Literal, get_args

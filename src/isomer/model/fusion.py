@@ -4,8 +4,6 @@ A fusion module takes appearance x and motion y, both [B, C, H, W]. It returns t
 of a heat map [B, 1, H, W], or None if it has none.
 """
 
-from __future__ import annotations
-
 from collections import OrderedDict
 
 import torch

@@ -1,7 +1,5 @@
 """The heads, which turn the fused maps of the four stages into logits at the input's size."""
 
-from __future__ import annotations
-
 import torch
 import torch.nn.functional as F
 from torch import Tensor, nn
@@ -107,7 +105,7 @@ class PyramidHead(nn.Module):
     def __init__(self, channels: tuple[int, int, int, int], width: int):
         super().__init__()
         widths = channels[3], width, max(width // 2, 1), max(width // 4, 1)
-        self.rungs = nn.ModuleList(map(_Rung, widths[:3], channels[2::-1], widths[1:]))
+        self.rungs = nn.ModuleList(map(_Rung, widths[:3], channels[2::-1], widths[1:], strict=False))
         self.predict = nn.Conv2d(widths[3], 4, 1)
 
     @torch.no_grad()

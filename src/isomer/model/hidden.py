@@ -3,8 +3,6 @@
 Trained blocks often have more hidden channels than they need: `isomer.training.pruning` removes some.
 """
 
-from __future__ import annotations
-
 from abc import ABC, abstractmethod
 
 import torch

@@ -1,9 +1,7 @@
 """Networks on the Hugging Face Hub."""
 
-from __future__ import annotations
-
 from pathlib import Path
-from typing import Any
+from typing import Any, Self
 
 from isomer.errors import require
 
@@ -35,7 +33,7 @@ class HubIsomer(
     """
 
     @classmethod
-    def from_network(cls, network: Isomer) -> HubIsomer:
+    def from_network(cls, network: Isomer) -> Self:
         """Return a network with the same weights that can be saved and pushed."""
         shared = cls(network.config)
         shared.metadata = dict(network.metadata)
@@ -61,7 +59,7 @@ class HubIsomer(
         save_model(self, save_directory / constants.SAFETENSORS_SINGLE_FILE)
 
     @classmethod
-    def _from_pretrained(cls, *, model_id: str, config: object = None, **options: Any) -> HubIsomer:
+    def _from_pretrained(cls, *, model_id: str, config: object = None, **options: Any) -> Self:
         """Load a network from a folder, or from a repository at the Hub with options of `hf_hub_download`.
 
         Raises:

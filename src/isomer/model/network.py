@@ -1,7 +1,5 @@
 """The network: two encoders, one fusion module per stage, one head (Isomer, Yuan et al., ICCV 2023)."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import torch.nn.functional as F

@@ -1,7 +1,5 @@
 """Reads the protocol buffers of the package's ONNX files; `runtime/onnx_file.py` says why `onnx` does not."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any

@@ -4,8 +4,6 @@ A model is given by its name, by a checkpoint for PyTorch, or by a graph: a file
 OpenVINO and ONNX Runtime.
 """
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from isomer.errors import InputError

@@ -1,7 +1,5 @@
 """Things that people carry although the tracker gave them no holder, such as two bowls that it took for one object."""
 
-from __future__ import annotations
-
 from collections.abc import Collection
 
 import cv2

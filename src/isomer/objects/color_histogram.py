@@ -1,7 +1,5 @@
 """Color histograms, which tell objects apart where shape and motion do not."""
 
-from __future__ import annotations
-
 import cv2
 import numpy as np
 from numpy.typing import NDArray

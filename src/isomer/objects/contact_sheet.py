@@ -1,7 +1,5 @@
 """A contact sheet of the objects of a video: a thumbnail, the ID and a bar of the times of each."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 
 import cv2

@@ -1,7 +1,5 @@
 """Parse the corrections of a command line."""
 
-from __future__ import annotations
-
 import warnings
 from collections import defaultdict
 from collections.abc import Mapping, Sequence

@@ -1,7 +1,5 @@
 """Corrections of masks by a user."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Mapping
 from dataclasses import dataclass, replace

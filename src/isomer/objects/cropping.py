@@ -1,7 +1,5 @@
 """Segment a part of each frame, and put the result back in its place."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 from functools import partial

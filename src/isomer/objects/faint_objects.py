@@ -1,7 +1,5 @@
 """Find bystanders in the maps of a model on DINOv2, which has learned to leave only a trace of them."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 import cv2

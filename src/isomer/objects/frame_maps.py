@@ -1,7 +1,5 @@
 """The record of a frame with its result, as all stages hand it on and as results store it."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from itertools import groupby

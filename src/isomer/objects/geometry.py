@@ -1,7 +1,5 @@
 """Points, boxes and distances in masks."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 
 import cv2

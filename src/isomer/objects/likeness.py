@@ -3,8 +3,6 @@
 `benchmarks/identities.py` measures it, and has chosen its values.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from functools import cache, cached_property, partial
 from typing import NamedTuple
@@ -95,9 +93,9 @@ def _read_patches(square: NDArray[np.uint8], describe: Describe) -> _Patches:
     features = features[is_covered][:, features.shape[2] // 2 :]  # of the last block, which a pose changes least
     red, green, blue = np.log(means[is_covered][:, :3] / np.maximum(means[is_covered][:, 3:], 1e-6) + _BLACK).T
     colors = np.column_stack([(red + green + blue) / 3, red - green, blue - green])
-    features = (features / np.linalg.norm(features, axis=1, keepdims=True)).astype(np.float16)
+    directions = (features / np.linalg.norm(features, axis=1, keepdims=True)).astype(np.float16)
     order = np.argsort(colors[:, 0], kind="stable")  # in the order of their places, the colors would be a thumbnail
-    return _Patches(features[order], colors[order])
+    return _Patches(directions[order], colors[order])
 
 
 def _compare(one: _Patches, other: _Patches) -> float:

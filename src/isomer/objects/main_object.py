@@ -1,7 +1,5 @@
 """Leave out bystanders and parked cars: uncertain regions, much smaller than the main object."""
 
-from __future__ import annotations
-
 import numpy as np
 from numpy.typing import NDArray
 

@@ -1,7 +1,5 @@
 """The tuned values of choosing and tracking; `benchmarks/everyday.py --rule NAME=VALUE` measures another."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 

@@ -1,7 +1,5 @@
 """Objects of a video: their IDs, times and sizes."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, fields, replace
 from typing import Any, Protocol
@@ -91,7 +89,8 @@ class TrackedObject:
         values = {field.name: content[_KEYS.get(field.name, field.name)] for field in fields(cls)}
         x, y, width, height = map(float, content["box"])
         spans = tuple((int(first), int(last)) for first, last in content["spans"])
-        return cls(**values | {"box": (x, y, width, height), "spans": spans})
+        values.update(box=(x, y, width, height), spans=spans)
+        return cls(**values)
 
 
 def describe_object(

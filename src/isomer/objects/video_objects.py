@@ -1,7 +1,5 @@
 """The objects of a video with their label maps: select some, remove the others, label the frames."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Iterator, Sequence
 
 import cv2

@@ -1,7 +1,5 @@
 """Backgrounds as users type them."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Colors as users type them."""
 
-from __future__ import annotations
-
 import re
 from typing import NamedTuple
 

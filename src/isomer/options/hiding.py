@@ -1,7 +1,5 @@
 """Whether an output hides objects, and which. Every way to an output asks `find_hiding`, by `VideoOptions.hiding`."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass
 from pathlib import Path

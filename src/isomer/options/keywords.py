@@ -11,7 +11,7 @@ import textwrap
 from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import fields
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, TypedDict, TypeVar
+from typing import TYPE_CHECKING, Any, TypedDict
 
 from isomer.errors import suggestion
 from isomer.options.declarations import VideoOptions
@@ -22,8 +22,6 @@ if TYPE_CHECKING:
     from isomer.model.network import Isomer
     from isomer.options.presets import FlowEstimator
     from isomer.runtime.backend import Backend
-
-_Function = TypeVar("_Function", bound=Callable[..., Any])
 
 
 class SegmenterKeywords(TypedDict, total=False):
@@ -116,13 +114,13 @@ def read_keywords(function: str, keywords: Mapping[str, Any], known: type, **oth
     return VideoOptions(**values)
 
 
-def show_keywords(known: type) -> Callable[[_Function], _Function]:
+def show_keywords[Function: Callable[..., Any]](known: type) -> Callable[[Function], Function]:
     """Return a decorator that spells out `**options` of a function or a class, for `help` and notebooks.
 
     The descriptions of the keywords in the `TypedDict` `known` replace the docstring's line `**options: ...`.
     """
 
-    def decorate(target: _Function) -> _Function:
+    def decorate(target: Function) -> Function:
         function = vars(target)["__init__"] if isinstance(target, type) else target
         signature = inspect.signature(function)
         own = list(signature.parameters.values())[:-1]

@@ -1,7 +1,5 @@
 """The options of the layers of a picture: what lies behind the object, and where each layer is."""
 
-from __future__ import annotations
-
 import unicodedata
 from collections.abc import Sequence
 from dataclasses import dataclass

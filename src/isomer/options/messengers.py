@@ -1,7 +1,5 @@
 """The messengers of `sticker_for`, and the limits of their stickers."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 

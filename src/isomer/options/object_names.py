@@ -1,7 +1,5 @@
 """The names by which objects can be selected: the 80 categories of COCO, which the detector tells apart."""
 
-from __future__ import annotations
-
 import re
 from difflib import get_close_matches
 

@@ -1,7 +1,5 @@
 """Parse the selection of objects: by name, by ID, by a point at a time, or by a rule."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 from dataclasses import dataclass

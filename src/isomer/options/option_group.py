@@ -3,18 +3,13 @@
 `isomer.options` declares those of the product. Signatures, docstrings, the command line and the server read them.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field, fields
 from numbers import Integral, Real
-from typing import Any, TypeVar
+from typing import Any
 
 from isomer.errors import ArgumentError, suggestion
 from isomer.options.spelling import read_number, spell_words
-
-T = TypeVar("T")
-_Group = TypeVar("_Group", bound="OptionGroup")
 
 _LARGEST = 2**63 - 1  # value of an option without a maximum; libraries overflow above it
 
@@ -140,7 +135,7 @@ class Option:
         return "" if is_valid else f"must be {limits}{self.unit}"
 
 
-def option(default: T, description: str, *, kind: type | None = None, default_text: str = "", **settings: Any) -> T:
+def option[T](default: T, description: str, *, kind: type | None = None, default_text: str = "", **settings: Any) -> T:
     """Declare an option as a field of an `OptionGroup`.
 
     The arguments are the attributes of `Option`; without `kind`, it is the type of the default value.
@@ -167,7 +162,7 @@ class OptionGroup:
             object.__setattr__(self, name, value)  # the class is frozen
 
     @classmethod
-    def from_dict(cls: type[_Group], values: Mapping[str, Any]) -> _Group:
+    def from_dict[Group: OptionGroup](cls: type[Group], values: Mapping[str, Any]) -> Group:
         """Create the group from values by name; missing options have their default, and other names are ignored."""
         return cls(**{name: values[name] for name in get_options(cls) if name in values})
 

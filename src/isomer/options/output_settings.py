@@ -1,11 +1,9 @@
 """Option values in `manifest.json` and `predictions.json`, with which a later run completes the outputs of a folder."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping
 from dataclasses import replace
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import Any
 
 from isomer.errors import InputError
 from isomer.options import QualityPreset, VideoOptions
@@ -13,8 +11,6 @@ from isomer.options.layer_options import LayerOptions
 from isomer.options.option_group import OptionGroup, get_options
 from isomer.system.stored_formats import StoredFormat, made_later
 from isomer.weights import REMOVED_MODELS
-
-AnyOptions = TypeVar("AnyOptions", bound=VideoOptions)
 
 _KEYS: dict[str, str] = {"formats": "outputs"}  # keys in the files for renamed options, by option name
 _REMOVED_KEYS = "passes", "appearance"  # of options that only earlier versions had
@@ -49,7 +45,7 @@ def option_name(key: str) -> str:
     return next((name for name, other_key in _KEYS.items() if other_key == key), key)
 
 
-def resume_options(
+def resume_options[AnyOptions: VideoOptions](
     options: AnyOptions,
     settings: Mapping[str, object],
     path: Path,

@@ -1,7 +1,5 @@
 """Numbers and words as people type them. Each kind has one rule, for the command, Python, batches and the server."""
 
-from __future__ import annotations
-
 import re
 
 # Spellings of units, by `Option.unit`.

@@ -23,7 +23,7 @@ def parse_fps(text: str) -> Fraction:
     try:
         # A float, such as 29.97002997002997, stands for a small fraction; formats store no others.
         fps = Fraction(text if "/" in text else float(text.replace(",", "."))).limit_denominator(10_000)
-    except (ValueError, OverflowError, ZeroDivisionError):
+    except ValueError, OverflowError, ZeroDivisionError:
         fps = Fraction(0)
     if fps <= 0:
         raise ValueError("must be a number above 0, such as 25 or 30000/1001")

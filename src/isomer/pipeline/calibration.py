@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
 from pathlib import Path
-from typing import TYPE_CHECKING, TypeVar
+from typing import TYPE_CHECKING
 
 from isomer.flow.network_input import NetworkInput
 from isomer.media import open_frames
@@ -16,8 +16,6 @@ if TYPE_CHECKING:
 
 _TOTAL_SAMPLES = 100
 _MIN_SAMPLES_PER_VIDEO = 4
-
-_T = TypeVar("_T")
 
 
 def calibration_samples(
@@ -37,9 +35,9 @@ def calibration_samples(
         yield from _select_evenly(stream.network_inputs(source), count)
 
 
-def _select_evenly(items: Iterable[_T], max_count: int) -> list[_T]:
+def _select_evenly[T](items: Iterable[T], max_count: int) -> list[T]:
     """Return up to `max_count` items of a stream, evenly spaced; no more are in memory at any time."""
-    selected: list[_T] = []
+    selected: list[T] = []
     step = 1
     for index, item in enumerate(items):
         if len(selected) == max_count and index % step == 0:

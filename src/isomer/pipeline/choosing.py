@@ -1,7 +1,5 @@
 """Find the objects of a video with the detector, and choose those to track."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from functools import partial
 from itertools import starmap

@@ -1,7 +1,5 @@
 """A run on a video uses the corrections that `isomer correct` has stored beside it."""
 
-from __future__ import annotations
-
 import logging
 import warnings
 from collections.abc import Sequence

@@ -1,7 +1,5 @@
 """A sheet of the frames that corrections have changed: their cutouts before and after, enlarged at the change."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 import cv2

@@ -1,7 +1,5 @@
 """Write the saliency maps of a dataset."""
 
-from __future__ import annotations
-
 import json
 import logging
 from collections.abc import Callable, Iterator, Mapping, Sequence

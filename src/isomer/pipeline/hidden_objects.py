@@ -5,8 +5,6 @@ crop, or of a run whose IDs have to stay those that a user knows. They stay as t
 search gets results of its own, `Results.search`, and an output hides what either of the two hides.
 """
 
-from __future__ import annotations
-
 import warnings
 from collections.abc import Collection, Generator, Iterable, Iterator
 from contextlib import contextmanager
@@ -158,7 +156,7 @@ class HiddenObjects:
         return matches
 
 
-def warn_if_nothing_hidden(frames: Iterable[SegmentedFrame], threshold: float) -> Generator[SegmentedFrame, None, None]:
+def warn_if_nothing_hidden(frames: Iterable[SegmentedFrame], threshold: float) -> Generator[SegmentedFrame]:
     """Yield the frames of an output that hides, then warn if none had an object."""
     has_object = False
     for frame in frames:

@@ -1,7 +1,5 @@
 """Objects that the tracker has found late are traced back through the stored frames, which are read again."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from functools import partial
 

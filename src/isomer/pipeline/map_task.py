@@ -1,7 +1,5 @@
 """What is asked of a `Stream` for one video."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from pathlib import Path
 from typing import NamedTuple

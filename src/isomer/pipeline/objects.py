@@ -1,7 +1,5 @@
 """List the objects of a video, and save its project."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from contextlib import ExitStack
 from dataclasses import replace

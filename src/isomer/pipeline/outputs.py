@@ -1,16 +1,13 @@
 """From the results of a video, or straight from the network, to segmented frames and output files."""
 
-from __future__ import annotations
-
 import logging
 import warnings
 from collections.abc import Callable, Generator, Iterable, Iterator, Sequence
 from contextlib import closing, suppress
 from dataclasses import replace
 from functools import partial
-from itertools import islice, starmap
+from itertools import islice
 from pathlib import Path
-from typing import TypeVar
 
 from isomer.errors import ArgumentWarning
 from isomer.flow import ANCHOR_INTERVAL
@@ -40,8 +37,7 @@ from isomer.system.prefetch import prefetch
 from isomer.system.progress import show_progress
 from isomer.system.steps import REFINING, SEGMENTING, count_items, plan_frames
 
-SegmentedFrames = Generator[SegmentedFrame, None, None]
-_Result = TypeVar("_Result")
+SegmentedFrames = Generator[SegmentedFrame]
 
 _LOWEST_THRESHOLD = 0.1  # lowest probability at which the network may have found an object
 
@@ -92,12 +88,12 @@ def segment_to_outputs(
     return feed_frames(frames, write, options, stream)
 
 
-def feed_frames(
+def feed_frames[Result](
     frames: Iterable[Frame],
-    write: Callable[[SegmentedFrames], _Result],
+    write: Callable[[SegmentedFrames], Result],
     options: VideoOptions,
     stream: Stream | None = None,
-) -> _Result:
+) -> Result:
     """Call a function with the segmented frames of a video, and return what it returns; see `segment_frames`.
 
     If the frames that it has got lack a late object, they end with an error, and it is called again.
@@ -208,11 +204,11 @@ def refine_results(
 
     with stored:
         if positions is None:
-            yield from starmap(refine, zip(frames, range(len(maps)), strict=True))
+            yield from map(refine, frames, range(len(maps)), strict=True)
         else:
             stop, times = positions.stop, results.frame_times
             excerpt = read_frames(frames, times[first].index, times[stop - 1].index + 1)
-            yield from islice(map(refine, excerpt, range(first, stop)), start - first, None)
+            yield from islice(map(refine, excerpt, range(first, stop), strict=False), start - first, None)
 
 
 def _add_labels(

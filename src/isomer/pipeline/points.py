@@ -1,10 +1,7 @@
 """Points among the options: each means the object under it in every frame, whatever IDs the results gave it."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
-from typing import TypeVar
 
 from isomer.errors import ArgumentError
 from isomer.flow.cuts import split_into_shots
@@ -20,8 +17,6 @@ from isomer.pipeline.editing.session import Session
 from isomer.pipeline.hidden_objects import lacks_search
 from isomer.pipeline.results import Results
 from isomer.pipeline.storage.store import finish_tracking, open_session
-
-_Options = TypeVar("_Options", bound=VideoOptions)
 
 Location = str | tuple[float, float, int | float | str]
 """A point with its time, such as `"0.42,0.55@3.2s"` or `(538, 396, 80)`."""
@@ -68,14 +63,16 @@ def locate_point(frames: Iterable[Frame], at: Location) -> ChosenPoint:
     return ChosenPoint((point.x, point.y), position, max(start for start in starts.values() if start <= position))
 
 
-def select_chosen(results: Results, options: _Options, at: Location, point: ChosenPoint) -> _Options:
+def select_chosen[Options: VideoOptions](
+    results: Results, options: Options, at: Location, point: ChosenPoint
+) -> Options:
     """Return options that keep the object which the tracker has begun at a point; ArgumentError if there is none."""
     if not (ids := object_ids(results.labels[point.position])):
         raise _explain_no_object("at", str(format_point(at)), results.frame_times[point.position].index)
     return replace(options, keep=tuple(ids))
 
 
-def select_at_points(frames: Iterable[Frame], results: Results, options: _Options) -> _Options:
+def select_at_points[Options: VideoOptions](frames: Iterable[Frame], results: Results, options: Options) -> Options:
     """Give the objects at the points of `keep` and `drop` IDs of their own, and return options that name these.
 
     A point on no object stays as it is if a search for what to hide is yet to come, which may find one there.

@@ -1,7 +1,5 @@
 """Open a project with its video, correct it, or create one from the masks of another tool."""
 
-from __future__ import annotations
-
 import logging
 import warnings
 from collections.abc import Collection, Iterator, Mapping, Sequence

@@ -1,7 +1,5 @@
 """The inference of the paper's code, with nothing added."""
 
-from __future__ import annotations
-
 import warnings
 from collections.abc import Iterator, Sequence
 from functools import partial

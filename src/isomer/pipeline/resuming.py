@@ -5,8 +5,6 @@ again. The tracker's memory has no bound, so its state is stored, without the ne
 reach the disk, because they may show whom the output hides: a state only names its frames, and they are read again.
 """
 
-from __future__ import annotations
-
 import math
 from collections.abc import Callable, Iterator, Mapping
 from functools import partial

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Generator, Iterator
 from dataclasses import replace
 from pathlib import Path
-from typing import TYPE_CHECKING, TypeVar
+from typing import TYPE_CHECKING, Unpack
 
 from isomer.errors import InputError
 from isomer.flow.network_input import NetworkInput
@@ -22,12 +22,8 @@ from isomer.pipeline.storage.store import load_stream
 from isomer.runtime import Runtime
 
 if TYPE_CHECKING:
-    from typing_extensions import Unpack
-
     from isomer.model.network import Isomer  # importing PyTorch takes longer than OpenVINO's first mask
     from isomer.pipeline.frames.checked_frames import Frames
-
-_Result = TypeVar("_Result")
 
 
 @show_keywords(SegmenterKeywords)
@@ -53,7 +49,7 @@ class Segmenter:
 
     def __call__(
         self, frames: Frames, object_threshold: float | None = None, *, at: Location | None = None
-    ) -> Generator[SegmentedFrame, None, None]:
+    ) -> Generator[SegmentedFrame]:
         """Yield the segmented frames of a video. Closing the stream ends its threads.
 
         Args:
@@ -79,7 +75,7 @@ class Segmenter:
             check_location(at, options)
         return segment_frames(self._check(frames), options, self._stream, at)
 
-    def feed(self, frames: Frames, write: Callable[[SegmentedFrames], _Result]) -> _Result:
+    def feed[Result](self, frames: Frames, write: Callable[[SegmentedFrames], Result]) -> Result:
         """Call a function with the segmented frames of a video, and return what it returns.
 
         Unlike a call of the segmenter, this traces an object that is found late back to the start of its shot. The
@@ -92,7 +88,7 @@ class Segmenter:
 
     def live(
         self, frames: Frames, object_threshold: float | None = None, *, for_hiding: bool = False
-    ) -> Generator[SegmentedFrame, None, None]:
+    ) -> Generator[SegmentedFrame]:
         """Yield each frame of a camera at once, with the networks' newest result, moved along the flow.
 
         The networks run in another thread and skip frames, so fast limbs can lag and two runs differ. The arguments

@@ -1,7 +1,5 @@
 """The results of a video for outputs that show selected objects, or their IDs."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from contextlib import contextmanager, suppress
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """Find the shots in which a user should check who is who."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 
 from isomer.objects.tracked_object import TrackedObject

@@ -84,7 +84,7 @@ class Stream:
 
     def segment(
         self, frames: Frames, object_threshold: float | None = None, task: MapTask = MapTask()
-    ) -> Generator[SegmentedFrame, None, None]:
+    ) -> Generator[SegmentedFrame]:
         """Yield the frames with their alpha, and with `labels` unless the threshold is None.
 
         This is the whole way. The store calls its two halves itself, and keeps the maps between them.
@@ -96,7 +96,7 @@ class Stream:
         maps = self.draw_maps(frames, task)
         return self.add_edges(maps, object_threshold, task.is_live)
 
-    def draw_maps(self, frames: Frames, task: MapTask = MapTask()) -> Generator[FrameMaps, None, None]:
+    def draw_maps(self, frames: Frames, task: MapTask = MapTask()) -> Generator[FrameMaps]:
         """Yield the probability maps of a video, as results store them. Closing this ends its threads."""
         pictures = self._read(frames, task)  # outside of the generator, so that a wrong argument is refused at once
         return self._draw(pictures, task)
@@ -110,7 +110,7 @@ class Stream:
             decoded = timed_items("cuts", mark_bars(decoded, task.pictures, waits=not task.is_live))
         return crop_frames(decoded, self._options.window)
 
-    def _draw(self, frames: Iterator[Frame], task: MapTask) -> Generator[FrameMaps, None, None]:
+    def _draw(self, frames: Iterator[Frame], task: MapTask) -> Generator[FrameMaps]:
         """Yield the maps of the whole frames, given the parts of `_read`."""
         first_frame = next(frames)
         frames = chain_frames([first_frame], frames)
@@ -218,11 +218,11 @@ class Stream:
 
     def add_edges(
         self,
-        maps: Generator[FrameMaps, None, None],
+        maps: Generator[FrameMaps],
         object_threshold: float | None = None,
         is_live: bool = False,
         stored_edges: StoredEdges | None = None,
-    ) -> Generator[SegmentedFrame, None, None]:
+    ) -> Generator[SegmentedFrame]:
         """Yield the frames of `draw_maps` with alpha at full size, and with labels unless the threshold is None."""
         is_tracked = self.tracks and not is_live
 

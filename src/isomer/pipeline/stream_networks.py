@@ -1,7 +1,5 @@
 """The networks that some options need. They know nothing of a video, so one set serves many."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import numpy as np

@@ -1,13 +1,11 @@
 """Segment a video and write masks, overlays, cutouts and other outputs."""
 
-from __future__ import annotations
-
 import logging
 import time
 from contextlib import ExitStack
 from dataclasses import dataclass, replace
 from pathlib import Path
-from typing import TYPE_CHECKING
+from typing import Unpack
 
 from isomer.errors import ArgumentError
 from isomer.media import find_format, open_frames, output_paths
@@ -25,9 +23,6 @@ from isomer.pipeline.projects import open_project, write_project
 from isomer.pipeline.results.project import is_project
 from isomer.system.progress import show_progress
 from isomer.system.recorded_warnings import record_warnings
-
-if TYPE_CHECKING:
-    from typing_extensions import Unpack
 
 _log = logging.getLogger(__name__)
 

@@ -6,8 +6,6 @@ ONNX Runtime computes them in float32, so that they do not depend on OpenVINO. I
 the detector.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 import numpy as np

@@ -1,7 +1,5 @@
 """What the command lines of the recipes share."""
 
-from __future__ import annotations
-
 import argparse
 import sys
 from collections.abc import Callable

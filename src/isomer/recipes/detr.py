@@ -6,8 +6,6 @@ The graph uses the tensors of the published `model.safetensors` by their names, 
 nothing converts it. An exporter would merge and rename tensors; therefore the layers are listed here.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 import numpy as np

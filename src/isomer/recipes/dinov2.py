@@ -5,8 +5,6 @@
 It needs the extras `export` and `int8`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from pathlib import Path
 

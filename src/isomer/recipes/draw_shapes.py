@@ -6,8 +6,6 @@ In photographs, plain areas are walls and furniture. Without these pictures a ne
 object, and misses a ball, a box or a chair however it moves.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from itertools import product
 from pathlib import Path

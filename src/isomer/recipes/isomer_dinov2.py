@@ -5,8 +5,6 @@
 Unlike that of `isomer export`, the graph has no DINOv2 and takes its features. It needs the extra `export`.
 """
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import torch

@@ -16,8 +16,6 @@ The masks are model-labelled and many are wrong, so look at `OUT/sheet_*.jpg`. T
 can delete it.
 """
 
-from __future__ import annotations
-
 import hashlib
 import shutil
 from functools import cache

@@ -1,7 +1,5 @@
 """Logistic regression, by which one linear layer reads something from the features of a frozen network."""
 
-from __future__ import annotations
-
 import numpy as np
 import torch
 import torch.nn.functional as F

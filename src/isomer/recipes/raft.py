@@ -6,8 +6,6 @@ RAFT (Teed & Deng, ECCV 2020) refines optical flow iteratively, from the correla
 the names of the published weights, except those of the recurrent unit; see `_ConvGRU`.
 """
 
-from __future__ import annotations
-
 import math
 from pathlib import Path
 from typing import NamedTuple

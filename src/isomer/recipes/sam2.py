@@ -5,8 +5,6 @@
 It needs the extras `export` and `int8` and the package `transformers`, whose layers these modules connect.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Sequence
 from functools import partial
 from pathlib import Path

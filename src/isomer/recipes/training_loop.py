@@ -1,11 +1,9 @@
 """The loop that trains the small networks. A stopped training goes on from its last saved state."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from pathlib import Path
 from statistics import fmean
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 
 import torch
 from safetensors.torch import save_file
@@ -13,8 +11,6 @@ from torch import Tensor, nn
 
 from isomer.system.files import atomic_path
 from isomer.training.ema import MovingAverage
-
-_Network = TypeVar("_Network", bound=nn.Module)
 
 _WARM_UP = 100  # steps in which the learning rates rise to their peaks
 
@@ -40,13 +36,13 @@ class ParameterGroup(NamedTuple):
     rate: float
 
 
-def train_network(
-    network: _Network,
+def train_network[Network: nn.Module](
+    network: Network,
     groups: Sequence[ParameterGroup],
-    compute_loss: Callable[[int, _Network], Tensor],
+    compute_loss: Callable[[int, Network], Tensor],
     schedule: Schedule,
     weights: Path,
-) -> _Network:
+) -> Network:
     """Train a network with AdamW, and return the moving average of its weights.
 
     Args:
@@ -56,8 +52,8 @@ def train_network(
         schedule: Length and settings of the training.
         weights: File for the average. The whole state is written beside it, with the suffix `.state`.
     """
-    # The fastest layout for convolutions; PyTorch's stub lacks the argument.
-    network.train().to(memory_format=torch.channels_last)  # type: ignore[call-overload]
+    # The fastest layout for convolutions.
+    network.train().to(memory_format=torch.channels_last)
     parameters = [{"params": group.parameters} for group in groups]
     optimizer = torch.optim.AdamW(parameters, betas=(0.9, 0.98), weight_decay=0.02, fused=True)
     average = MovingAverage(network, schedule.average)

@@ -5,8 +5,6 @@ its files mapped into memory. Entries can be deleted at any time, and those that
 together exceed `MAX_BYTES`. Without a writable folder there is no cache.
 """
 
-from __future__ import annotations
-
 import hashlib
 import logging
 import os
@@ -17,7 +15,6 @@ import zlib
 from collections.abc import Callable, Sequence
 from contextlib import nullcontext, suppress
 from pathlib import Path
-from typing import TypeVar
 from uuid import uuid4
 
 import numpy as np
@@ -27,8 +24,6 @@ from isomer.runtime.model_files import list_model_files
 from isomer.system.cache_folder import cache_folder
 from isomer.system.fingerprint import find_version, fingerprint, fingerprint_code, read_chunks
 from isomer.system.steps import mark_set_up
-
-T = TypeVar("T")
 
 MAX_BYTES = 1_000_000_000
 """Limit of all converted and compiled networks together."""
@@ -64,7 +59,7 @@ def derive_folder(folder: Path | None, variant: object) -> Path | None:
     return folder and folder.with_name(f"{folder.name}-{fingerprint(str(variant))[:16]}")
 
 
-def load_or_create(
+def load_or_create[T](
     folder: Path | None, read: Callable[[Path], T], create: Callable[[], T], write: Callable[[T, Path], object]
 ) -> T:
     """Read a network from its entry or, if that is missing or damaged, create it and write it there."""
@@ -116,7 +111,7 @@ def prune(newest: Path) -> None:
                 shutil.rmtree(entry.rename(_name_temporary(entry)))
 
 
-def _read_entry(folder: Path, read: Callable[[Path], T]) -> tuple[T] | None:
+def _read_entry[T](folder: Path, read: Callable[[Path], T]) -> tuple[T] | None:
     """Read an entry and mark it as used. Return its content in a tuple, or None if it is damaged."""
     with suppress(OSError):
         os.utime(folder)

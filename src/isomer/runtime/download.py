@@ -1,7 +1,5 @@
 """Weights that are not in the package: find or download them, and check them."""
 
-from __future__ import annotations
-
 import hashlib
 import os
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """Download one file with the client of the Hugging Face Hub, and put its errors into one line."""
 
-from __future__ import annotations
-
 import logging
 import ssl
 from collections.abc import Iterator

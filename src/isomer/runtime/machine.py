@@ -1,7 +1,5 @@
 """Processor, cores and limits of this process."""
 
-from __future__ import annotations
-
 import math
 import os
 import platform
@@ -40,7 +38,7 @@ def describe_processor() -> list[str]:
 
 def usable_cores() -> int:
     """Return the number of cores that this process can use, by its affinity and its CPU quota, rounded up."""
-    limits = [len(os.sched_getaffinity(0)) if sys.platform == "linux" else os.cpu_count() or 1]
+    limits = [os.process_cpu_count() or 1]
     for group in _find_groups("cpu"):
         if times := _read_numbers(group / "cpu.max", group / "cpu.cfs_quota_us", group / "cpu.cfs_period_us"):
             limits.append(math.ceil(times[0] / times[1]))

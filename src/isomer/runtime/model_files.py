@@ -1,7 +1,5 @@
 """The files that make up a model: a graph may have its weights in others."""
 
-from __future__ import annotations
-
 import mmap
 import os
 import re

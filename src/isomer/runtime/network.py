@@ -1,7 +1,5 @@
 """Loads a network of `isomer.weights` as a function, on any backend and device."""
 
-from __future__ import annotations
-
 import logging
 from collections.abc import Callable, Sequence
 from dataclasses import replace

@@ -3,8 +3,6 @@
 The package `onnx` takes five times as long to add the detector's weights, in each run, and would add 36 MB.
 """
 
-from __future__ import annotations
-
 import json
 
 from isomer.model import onnx_tensors as proto

@@ -6,8 +6,6 @@ quality's graphs have the shapes of a 16:9 video: its first run then compiles th
 `python -m isomer.recipes.answers` stores the answers again, which is needed after a change of weights or inputs.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from functools import cache, partial
 from typing import Any

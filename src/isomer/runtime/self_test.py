@@ -4,8 +4,6 @@ On the processor it has to reproduce a stored answer, once on each machine. On a
 compared with the processor's, in every run.
 """
 
-from __future__ import annotations
-
 import json
 import logging
 from collections.abc import Callable, Sequence
@@ -76,7 +74,7 @@ def _test_ways(graph: BundledGraph, groups: Sequence[Sequence[Way]], load: Calla
             try:
                 check_way(graph, way, run := load(way))
                 seconds = _measure_time(graph, run) if len(group) > 1 else 0
-            except (MemoryError, InputError):  # these say nothing about the way
+            except MemoryError, InputError:  # these say nothing about the way
                 raise
             except Exception as error:  # runtimes have no common base class
                 problems.append(f"{way}: {brief(error)}")

@@ -1,7 +1,5 @@
 """The network with pre- and post-processing, as backends run it and files contain it."""
 
-from __future__ import annotations
-
 import torch
 from torch import Tensor, nn
 

@@ -1,7 +1,5 @@
 """The ways in which this machine may compute a network: backend, device, number format and kind of shapes."""
 
-from __future__ import annotations
-
 from importlib.util import find_spec
 from pathlib import Path
 from typing import NamedTuple

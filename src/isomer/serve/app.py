@@ -1,7 +1,5 @@
 """The application: the HTTP API below /v1, the page, health and metrics."""
 
-from __future__ import annotations
-
 import os
 from collections.abc import AsyncIterator, Callable
 from contextlib import asynccontextmanager

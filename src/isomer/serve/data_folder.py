@@ -1,7 +1,5 @@
 """The folder in which the local pages keep their data."""
 
-from __future__ import annotations
-
 import os
 import sys
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Corrections of jobs: each changes its own frame at once, and then spreads to the others in the background."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 import logging

@@ -1,7 +1,5 @@
 """Errors of the server."""
 
-from __future__ import annotations
-
 import errno
 from collections.abc import Iterator
 from contextlib import contextmanager

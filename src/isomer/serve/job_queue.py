@@ -1,7 +1,5 @@
 """The queue of the server: jobs from their upload to the removal of their files."""
 
-from __future__ import annotations
-
 import asyncio
 import logging
 import secrets

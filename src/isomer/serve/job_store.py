@@ -1,7 +1,5 @@
 """The jobs of a server and their folders. Every change of a job is saved, logged and counted."""
 
-from __future__ import annotations
-
 import json
 import logging
 import os

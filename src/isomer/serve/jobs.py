@@ -1,14 +1,12 @@
 """Jobs of the server, and their records on disk."""
 
-from __future__ import annotations
-
 import json
 import re
 import secrets
 import time
 from collections.abc import Mapping
 from dataclasses import dataclass, field, fields, replace
-from enum import Enum
+from enum import StrEnum
 from pathlib import Path
 from typing import Any
 
@@ -50,7 +48,7 @@ def picture_path(folder: Path, position: int) -> Path:
     return folder / "preview" / f"{position:05d}.jpg"
 
 
-class JobState(str, Enum):
+class JobState(StrEnum):
     """State of a job: `queued`, `running`, and finally `done`, `failed`, or `lost` after crashes of the server."""
 
     queued = "queued"

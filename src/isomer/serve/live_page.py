@@ -3,8 +3,6 @@
 Frames travel as raw RGBA, which on loopback takes less time than any encoder with alpha.
 """
 
-from __future__ import annotations
-
 import os
 from contextlib import suppress
 from functools import partial

@@ -1,7 +1,5 @@
 """Log of the server: one event per line, such as `request method=GET path=/health status=200 time=...`."""
 
-from __future__ import annotations
-
 import json
 import logging
 import re

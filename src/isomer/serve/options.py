@@ -1,7 +1,5 @@
 """Options of the server: its address, and its limits."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from dataclasses import dataclass

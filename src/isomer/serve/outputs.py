@@ -1,7 +1,5 @@
 """Files that clients fetch of finished jobs. Each is written once, when it is first requested."""
 
-from __future__ import annotations
-
 import asyncio
 import hashlib
 import json

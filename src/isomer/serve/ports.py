@@ -1,7 +1,5 @@
 """Choose and bind ports. Local pages keep theirs in each run, so that an open tab or a scene of OBS goes on working."""
 
-from __future__ import annotations
-
 import os
 import socket
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """Runs the application."""
 
-from __future__ import annotations
-
 import asyncio
 import os
 import signal

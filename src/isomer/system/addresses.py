@@ -1,7 +1,5 @@
 """URLs without their credentials, for names and messages."""
 
-from __future__ import annotations
-
 import re
 
 _SCHEME = r"\b[a-zA-Z][a-zA-Z0-9+.-]+:/+"  # a `Path` has lost the second slash

@@ -1,7 +1,5 @@
 """The folder in which Isomer keeps what it can compute or download again."""
 
-from __future__ import annotations
-
 import os
 from pathlib import Path
 

@@ -1,15 +1,10 @@
 """What streams and downloads share: the verification of certificates, and the rule for redirections."""
 
-from __future__ import annotations
-
 import ssl
-from typing import TypeVar
 
 import certifi
 import httpx2
 import truststore
-
-_Error = TypeVar("_Error", bound=BaseException)
 
 
 class InsecureConnectionError(Exception):
@@ -19,8 +14,8 @@ class InsecureConnectionError(Exception):
 def create_tls_context() -> ssl.SSLContext:
     """Return a context that trusts the authorities of the system, of Mozilla and of `SSL_CERT_FILE`.
 
-    That of HTTPX trusts nothing but `SSL_CERT_FILE` if it is set, and from Python 3.13 on it then refuses the
-    authorities of many company proxies for their form.
+    That of HTTPX trusts nothing but `SSL_CERT_FILE` if it is set, and then refuses the authorities
+    of many company proxies for their form.
     """
     context = truststore.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
     context.verify_flags |= ssl.VERIFY_X509_PARTIAL_CHAIN  # a trusted authority need not be a root
@@ -38,7 +33,7 @@ def refuse_downgrade(source: httpx2.URL, target: httpx2.URL) -> None:
         )
 
 
-def find_cause(error: BaseException | None, kind: type[_Error]) -> _Error | None:
+def find_cause[Error: BaseException](error: BaseException | None, kind: type[Error]) -> Error | None:
     """Return the first error of a kind among an error and those that have led to it, which HTTPX wraps in its own."""
     while error is not None and not isinstance(error, kind):
         error = error.__cause__ or error.__context__

@@ -1,7 +1,5 @@
 """Writing of files and folders: complete or not at all, and by one process at a time."""
 
-from __future__ import annotations
-
 import errno
 import glob
 import json
@@ -15,12 +13,10 @@ from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager, ExitStack, contextmanager, suppress
 from functools import partial
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import Any
 
 from isomer.errors import InputError, suggestion
 from isomer.system.addresses import describe_address
-
-_T = TypeVar("_T")
 
 _ADDRESS = re.compile("[a-z][a-z0-9+.-]+:/", re.IGNORECASE)  # a `Path` has lost the second slash
 _ATTEMPTS = 10  # to create a folder and a lock in it, while other processes remove it
@@ -58,7 +54,7 @@ def create_folder(folder: Path) -> Iterator[None]:
         raise
 
 
-def retry_while_open(action: Callable[[], _T]) -> _T:
+def retry_while_open[T](action: Callable[[], T]) -> T:
     """Run an action on a file, for about a second if it is refused.
 
     Windows replaces and removes no file that a reader or a virus scanner has open, and opens none that it replaces.

@@ -4,8 +4,6 @@ Whatever keeps a result for later stores the fingerprint of all that the result 
 batch and its shards, `isomer predict`, and the cache of compiled networks.
 """
 
-from __future__ import annotations
-
 import hashlib
 import time
 from collections.abc import Iterator, Sequence

@@ -1,7 +1,5 @@
 """Pipeline stages that work ahead, each in a thread of its own."""
 
-from __future__ import annotations
-
 import atexit
 from collections.abc import Callable, Generator, Iterable, Iterator
 from concurrent.futures import CancelledError, Future, ThreadPoolExecutor
@@ -9,12 +7,8 @@ from contextlib import ExitStack, closing
 from contextvars import copy_context
 from queue import SimpleQueue
 from threading import Event, Semaphore, Thread, local
-from typing import TypeVar
 
 from isomer.errors import ArgumentError
-
-T = TypeVar("T")
-U = TypeVar("U")
 
 _EXIT_SECONDS = 5
 """How long the end of the interpreter waits for the item in progress."""
@@ -47,11 +41,11 @@ class Stages(ExitStack):
         super().__init__()
         self.ahead = ahead
 
-    def prefetch(self, items: Iterable[T], ahead: int | None = None) -> Iterator[T]:
+    def prefetch[T](self, items: Iterable[T], ahead: int | None = None) -> Iterator[T]:
         """Add a stage that prepares the items; `ahead` replaces that of the pipeline."""
         return self.enter_context(closing(prefetch(items, self.ahead if ahead is None else ahead)))
 
-    def map(self, function: Callable[[T], U], items: Iterable[T], workers: int) -> Iterator[U]:
+    def map[T, U](self, function: Callable[[T], U], items: Iterable[T], workers: int) -> Iterator[U]:
         """Add a stage that applies a function to several items at once, and returns the results in order.
 
         The items come from a thread of their own, which waits while all workers are busy or their results unread.
@@ -75,7 +69,7 @@ class Stages(ExitStack):
         return map(Future.result, self.prefetch(map(submit, items), workers))
 
 
-def prefetch(items: Iterable[T], ahead: int = 2) -> Generator[T, None, None]:
+def prefetch[T](items: Iterable[T], ahead: int = 2) -> Generator[T]:
     """Yield the items, which a thread prepares in advance.
 
     An exception of `items` is raised in the place of its item. Closing the generator ends the thread and closes

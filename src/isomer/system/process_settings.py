@@ -1,7 +1,5 @@
 """Settings of memory and threads. They affect the whole process, so only programs change them, never the library."""
 
-from __future__ import annotations
-
 import ctypes
 import os
 import sys

@@ -1,7 +1,5 @@
 """Pools of worker processes, and workers that end with their parent."""
 
-from __future__ import annotations
-
 import _thread
 import multiprocessing
 import os

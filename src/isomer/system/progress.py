@@ -1,7 +1,5 @@
 """Progress of long work on standard error: a bar on a terminal, otherwise a line every ten seconds."""
 
-from __future__ import annotations
-
 import os
 import sys
 import time
@@ -120,7 +118,7 @@ def _describe(status: Status, seconds: float) -> str:
 def _count_columns() -> int:
     try:
         return os.get_terminal_size(sys.stderr.fileno()).columns or 80
-    except (OSError, ValueError):
+    except OSError, ValueError:
         return 80
 
 

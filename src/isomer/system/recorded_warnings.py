@@ -1,7 +1,5 @@
 """A list of the warnings of a run, for summaries and for clients, who do not see standard error."""
 
-from __future__ import annotations
-
 import logging
 import warnings
 from collections.abc import Callable, Iterator

@@ -5,8 +5,6 @@ lists in `_CACHES` are stored empty, and a method `stored_attributes` returns ot
 circular references are kept.
 """
 
-from __future__ import annotations
-
 import json
 import sys
 from collections import Counter, OrderedDict, defaultdict, deque

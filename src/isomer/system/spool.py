@@ -1,7 +1,5 @@
 """Arrays of frames in a temporary file."""
 
-from __future__ import annotations
-
 import tempfile
 import weakref
 import zlib
@@ -9,28 +7,26 @@ from collections.abc import Callable, Iterator
 from contextlib import suppress
 from functools import partial
 from threading import Lock
-from typing import IO, Generic, TypeVar
+from typing import IO
 
 import numpy as np
 from numpy.typing import NDArray
 
 from isomer.errors import InputError
 
-_Dtype = TypeVar("_Dtype", np.uint8, np.uint32, np.float32)
 
-
-class Spool(Generic[_Dtype]):
+class Spool[Dtype: (np.uint8, np.uint32, np.float32)]:
     """A list of arrays on disk; a context manager that deletes the file, as the garbage collector does otherwise."""
 
-    def __init__(self, dtype: type[_Dtype], *, compress: bool = True) -> None:
-        self._dtype: type[_Dtype] = dtype
+    def __init__(self, dtype: type[Dtype], *, compress: bool = True) -> None:
+        self._dtype: type[Dtype] = dtype
         self._level, self._lock = int(compress), Lock()
         self._file = tempfile.TemporaryFile(prefix="isomer-")  # noqa: SIM115
         weakref.finalize(self, _discard, self._file)
         self._entries: list[tuple[int, int, tuple[int, ...]]] = []  # offset and size in bytes, and shape of each array
         self._end = 0
 
-    def append(self, values: NDArray[_Dtype]) -> Callable[[], NDArray[_Dtype]]:
+    def append(self, values: NDArray[Dtype]) -> Callable[[], NDArray[Dtype]]:
         """Add an array, and return a function that reads it."""
         data = zlib.compress(values.tobytes(), self._level)
         try:
@@ -50,17 +46,17 @@ class Spool(Generic[_Dtype]):
     def __len__(self) -> int:
         return len(self._entries)
 
-    def __getitem__(self, position: int) -> NDArray[_Dtype]:
+    def __getitem__(self, position: int) -> NDArray[Dtype]:
         offset, size, shape = self._entries[position]
         with self._lock:
             self._file.seek(offset)
             data = self._file.read(size)
         return np.frombuffer(zlib.decompress(data), self._dtype).reshape(shape)
 
-    def __iter__(self) -> Iterator[NDArray[_Dtype]]:
+    def __iter__(self) -> Iterator[NDArray[Dtype]]:
         return (self[position] for position in range(len(self)))
 
-    def __enter__(self) -> Spool[_Dtype]:
+    def __enter__(self) -> Spool[Dtype]:
         return self
 
     def __exit__(self, *_: object) -> None:

@@ -3,8 +3,6 @@
 Code that does the work calls `plan`, `advance` and `count_items`. They do nothing unless `watch_job` is active.
 """
 
-from __future__ import annotations
-
 import math
 import time
 from collections import deque
@@ -13,9 +11,7 @@ from contextlib import contextmanager, suppress
 from contextvars import ContextVar
 from dataclasses import dataclass
 from threading import Event, Lock, Thread
-from typing import NamedTuple, TypeVar
-
-T = TypeVar("T")
+from typing import NamedTuple
 
 TICK_SECONDS = 0.25  # between two reports of a job's status
 _MIN_SECONDS, _MAX_SECONDS = 3, 60  # shortest and longest time over which a speed is measured
@@ -209,7 +205,7 @@ def advance(step: JobStep, done: int, total: int | None = None) -> None:
         job.advance(step, done, total)
 
 
-def count_items(step: JobStep, items: Iterable[T], done: int = 0) -> Generator[T, None, None]:
+def count_items[T](step: JobStep, items: Iterable[T], done: int = 0) -> Generator[T]:
     """Yield items, each of which is one unit of a step after the first `done`; the step ends with them."""
     advance(step, done)
     try:

@@ -5,8 +5,6 @@ code must also read the earlier formats; add a sample to `tests/compat/stored`. 
 formats.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass
 from pathlib import Path

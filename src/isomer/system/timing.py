@@ -1,15 +1,10 @@
 """Marks of the pipeline's stages, for `isomer benchmark`; outside `record_stages`, they do nothing."""
 
-from __future__ import annotations
-
 import time
 from collections import defaultdict
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from contextvars import ContextVar
-from typing import TypeVar
-
-T = TypeVar("T")
 
 # While stages are recorded: the seconds of each run by stage, and for each running stage those of the stages within it.
 _record: ContextVar[tuple[dict[str, list[float]], list[float]] | None] = ContextVar("stages", default=None)
@@ -43,7 +38,7 @@ def timed(stage: str) -> Iterator[None]:
         inner[-1] += time.perf_counter() - start
 
 
-def timed_items(stage: str, items: Iterator[T]) -> Iterator[T]:
+def timed_items[T](stage: str, items: Iterator[T]) -> Iterator[T]:
     """Mark the computation of each item as one run of a stage."""
 
     def time_each() -> Iterator[T]:

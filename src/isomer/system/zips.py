@@ -1,7 +1,5 @@
 """Opening a zip whose table of contents can be trusted."""
 
-from __future__ import annotations
-
 import zipfile
 from contextlib import ExitStack, suppress
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Augmentation of a frame together with its flow and mask."""
 
-from __future__ import annotations
-
 import cv2
 import numpy as np
 from numpy.typing import NDArray

@@ -1,7 +1,5 @@
 """Batch norm over all processes on any device; that of PyTorch needs a GPU."""
 
-from __future__ import annotations
-
 import torch.distributed as dist
 from torch import Tensor, nn
 from torch.autograd import Function
@@ -34,9 +32,9 @@ class SharedBatchNorm2d(nn.BatchNorm2d):
         assert self.num_batches_tracked is not None
         dtype, x = x.dtype, x.float()  # float16 with autocast, which is too coarse for the statistics
         processes = dist.get_world_size()
-        mean: Tensor = _Sum.apply(x.mean((0, 2, 3))) / processes  # type: ignore[no-untyped-call]
+        mean: Tensor = _Sum.apply(x.mean((0, 2, 3))) / processes
         centered = x - mean[:, None, None]
-        variance: Tensor = _Sum.apply(centered.square().mean((0, 2, 3))) / processes  # type: ignore[no-untyped-call]
+        variance: Tensor = _Sum.apply(centered.square().mean((0, 2, 3))) / processes
         count = processes * x.numel() / x.shape[1]
         self.running_mean.lerp_(mean.detach(), self.momentum)
         self.running_var.lerp_(variance.detach() * count / (count - 1), self.momentum)

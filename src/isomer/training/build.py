@@ -1,7 +1,5 @@
 """Creation of the network, optimizer and samples of a config."""
 
-from __future__ import annotations
-
 import atexit
 import math
 import multiprocessing
@@ -66,8 +64,8 @@ def prepare_model(model: Isomer, config: ModelConfig) -> Isomer:
     """Make a network ready for training, in place: frozen parts get no gradients."""
     for parameter in _encoder_parameters(model, config.freeze):
         parameter.requires_grad_(False)
-    # The fastest layout for convolutions on CPU and tensor cores; PyTorch's stub lacks the argument.
-    model.to(memory_format=torch.channels_last)  # type: ignore[call-overload]
+    # The fastest layout for convolutions on CPU and tensor cores.
+    model.to(memory_format=torch.channels_last)
     return model
 
 

@@ -1,7 +1,5 @@
 """State of a training run, from which it resumes exactly."""
 
-from __future__ import annotations
-
 import logging
 from collections.abc import Sequence
 from dataclasses import replace

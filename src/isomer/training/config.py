@@ -1,7 +1,5 @@
 """Config of a training run: a typed YAML file with overrides."""
 
-from __future__ import annotations
-
 import difflib
 import json
 import math
@@ -385,7 +383,7 @@ def _apply(content: dict[str, Any], override: str) -> None:
         for key in parents:
             parent = parent[int(key)] if isinstance(parent, list) else parent.setdefault(key, {})
         parent[int(last) if isinstance(parent, list) else last] = parsed
-    except (ValueError, IndexError, TypeError, AttributeError):
+    except ValueError, IndexError, TypeError, AttributeError:
         raise InputError(f"{label}: there is no {brief(name)} in the config; check the key") from None
 
 

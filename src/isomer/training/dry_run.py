@@ -1,7 +1,5 @@
 """Description of a training run without running it."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 import torch

@@ -1,24 +1,19 @@
 """Exponential moving average of a network's weights."""
 
-from __future__ import annotations
-
 import copy
 from collections.abc import Iterable, Sequence
-from typing import Generic, TypeVar
 
 import torch
 from torch import Tensor, nn
 
-_Module = TypeVar("_Module", bound=nn.Module)
 
-
-class MovingAverage(Generic[_Module]):
+class MovingAverage[Module: nn.Module]:
     """Average of a network's weights over the steps, with its latest buffers, such as batch statistics.
 
     In the first steps the decay is lower, (step + 1) / (step + 10), to reduce the effect of the random initial weights.
     """
 
-    def __init__(self, model: _Module, decay: float):
+    def __init__(self, model: Module, decay: float):
         self.model = copy.deepcopy(model).eval().requires_grad_(False)
         self.decay = decay
         saved = model.state_dict().keys()  # the other buffers are constant, such as the weights of DINOv2

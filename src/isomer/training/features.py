@@ -1,7 +1,5 @@
 """DINOv2's features of frames, computed as in the package and kept on disk."""
 
-from __future__ import annotations
-
 import hashlib
 from contextlib import suppress
 from functools import cache

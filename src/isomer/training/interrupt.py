@@ -1,7 +1,5 @@
 """Handling of Ctrl-C, SIGTERM and a closed terminal: the loop stops after the current step."""
 
-from __future__ import annotations
-
 import signal
 from types import FrameType
 

@@ -1,7 +1,5 @@
 """Progress of a training run: lines and a bar on the terminal, and TensorBoard."""
 
-from __future__ import annotations
-
 import sys
 import time
 from collections.abc import Mapping, Sequence

@@ -3,8 +3,6 @@
 PyTorch's own takes no kernels of convolutions, and computes in bfloat16, which is slow on most processors.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Any
 

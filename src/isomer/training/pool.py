@@ -1,7 +1,5 @@
 """Samples that share their frames: each use of a frame has another motion, and often other main objects."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 import numpy as np

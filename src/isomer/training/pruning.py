@@ -6,8 +6,6 @@ Channel Pruning for Accelerating Very Deep Neural Networks, ICCV 2017). The best
 form (Hassibi and Stork, Second Order Derivatives for Network Pruning: Optimal Brain Surgeon, NeurIPS 1992).
 """
 
-from __future__ import annotations
-
 import copy
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace

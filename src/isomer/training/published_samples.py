@@ -1,7 +1,5 @@
 """The training samples of the paper's code."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from functools import lru_cache
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Training samples: frame, flow image and mask, determined by the seed and the index of the sample."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from functools import cache

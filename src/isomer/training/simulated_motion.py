@@ -1,7 +1,5 @@
 """Motion in still images: their layers are moved to make the frames before and after, and the flow is estimated."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import NamedTuple
 
@@ -14,7 +12,7 @@ from isomer.flow import Flow
 from isomer.flow.correspondence import Correspondence, KeyFrameMatcher
 from isomer.flow.motion_cues import compute_motion_cues
 from isomer.flow.warp import resize_map, warp_backward
-from isomer.masks import Probability, Window
+from isomer.masks import Probability, Window, probability_from_uint8
 from isomer.media.images.resize import downscale
 
 _SIDES = (64, 80, 96, 112)  # that close-ups have on the grid of the flow
@@ -33,7 +31,7 @@ class SimulatedMotion(NamedTuple):
     def compute_cues(self, rough: Image) -> Image:
         """Return the cues for a rough map times 255, at its size."""
         side = len(self.maps[0][self.window])
-        probability = np.pad(downscale(rough / np.float32(255), (side, side)), _BORDER)
+        probability = np.pad(downscale(probability_from_uint8(rough), (side, side)), _BORDER)
         return np.asarray(cv2.resize(compute_motion_cues(self.links, probability, self.window), rough.shape), np.uint8)
 
     def carry_maps(self, side: int) -> tuple[NDArray[np.float32], NDArray[np.float32]]:

@@ -1,7 +1,5 @@
 """Validation on sequences that are not trained on."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from pathlib import Path
 from typing import NamedTuple

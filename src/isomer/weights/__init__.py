@@ -1,7 +1,5 @@
 """The table of all weights. Their files and cards lie beside it, and are found only by `NetworkSpec.locate`."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from pathlib import Path
 from typing import NamedTuple
@@ -120,7 +118,7 @@ NETWORKS = {
             ("float32", "bfloat16", "int8"),
             quantized=("sam2_encoder.onnx", "sam2_memory_attention.onnx"),
             float32_only=("sam2_memory_encoder.onnx", "sam2_decoder.onnx"),
-            # For the others, fixed shapes are faster, and OpenVINO 2025.0 computes wrong values without them.
+            # For the others, fixed shapes are faster.
             open_shapes=("sam2_decoder.onnx",),
         ),
         NetworkSpec(

@@ -41,7 +41,7 @@ def describe_model(model: str | Path | Isomer) -> ModelMetadata:
             return ModelMetadata(is_from_paper=True)
         terms = dict(header.get("metadata") or {}).get("license", "")
         return ModelMetadata(str(terms), header["config"]["encoder"] in _PAPER_ENCODERS)
-    except (InputError, KeyError, TypeError, ValueError):
+    except InputError, KeyError, TypeError, ValueError:
         return ModelMetadata()
 
 

@@ -1,7 +1,5 @@
 """Annotations as other tools write them."""
 
-from __future__ import annotations
-
 import json
 import warnings
 import zipfile

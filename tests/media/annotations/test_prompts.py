@@ -1,7 +1,5 @@
 """The prompts format: boxes, points and masks for promptable models."""
 
-from __future__ import annotations
-
 import json
 from itertools import product
 from pathlib import Path

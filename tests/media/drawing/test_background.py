@@ -1,7 +1,5 @@
 """The object over a background."""
 
-from __future__ import annotations
-
 import warnings
 from collections.abc import Callable
 from fractions import Fraction

@@ -1,7 +1,5 @@
 """The object and its surroundings as layers: swapped, hidden, with a title or a rim between them."""
 
-from __future__ import annotations
-
 import json
 import shutil
 import subprocess

@@ -1,7 +1,5 @@
 """Titles and backgrounds as other programs save them, and values that equal a default."""
 
-from __future__ import annotations
-
 import pickle
 from fractions import Fraction
 from pathlib import Path
@@ -34,7 +32,7 @@ def save_palette_behind_metadata(path):
 def save_webm_with_a_tag_in_capitals(path):
     with av.open(str(path), "w") as file:
         stream = file.add_stream("libvpx-vp9", rate=25, options={"lossless": "1"})
-        stream.width, stream.height, stream.pix_fmt = 48, 32, "yuva420p"
+        stream.cctx.width, stream.cctx.height, stream.cctx.pix_fmt = 48, 32, "yuva420p"
         for frame in [av.VideoFrame.from_ndarray(np.array(TITLE), "rgba") for _ in range(2)]:
             file.mux(stream.encode(frame))
         file.mux(stream.encode(None))

@@ -41,7 +41,7 @@ def test_the_planes_of_a_video_lose_the_rim_too_and_stay_as_they_are(screen):
     planes, white = to_planes(image), to_planes(np.full_like(image, 255))
     composite = YUVImage(place_over(planes, alpha, white), Coding()).compute()
     assert measure_color(composite) < 0.2 * measure_color(image)
-    assert all(map(np.array_equal, planes, to_planes(image)))
+    assert all(map(np.array_equal, planes, to_planes(image), strict=False))
 
 
 def test_an_object_keeps_the_green_that_it_has_inside():

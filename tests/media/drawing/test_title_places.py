@@ -1,7 +1,5 @@
 """A title is placed by all frames of a video."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import cv2

@@ -1,7 +1,5 @@
 """The text of titles: fonts, their substitutes, writing directions and line breaks."""
 
-from __future__ import annotations
-
 import io
 import subprocess
 import sys

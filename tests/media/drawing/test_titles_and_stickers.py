@@ -1,7 +1,5 @@
 """Typed titles, moved layers and stickers."""
 
-from __future__ import annotations
-
 from fractions import Fraction
 from pathlib import Path
 
@@ -133,7 +131,7 @@ def test_a_place_that_moves_nothing_is_reported() -> None:
 def test_layers_choose_the_format_of_a_conversion(words: str, name: str, codec: str) -> None:
     assert main(["convert", "masks", "--video", "frames", *words.split()]) == 0
     with av.open(name) as video:
-        assert video.streams.video[0].codec_context.name == codec
+        assert video.streams.video[0].cctx.name == codec
 
 
 def test_a_picture_behind_is_moved_and_scaled() -> None:

@@ -149,7 +149,7 @@ def test_planes_show_what_rgb_does(level, picture, name):
     before = [plane.copy() for plane in frame.decoded.planes]
     drawn, expected = render_planes(renderer, frame, options), renderer(frame, options)
     if isinstance(drawn, list):
-        assert all(map(np.array_equal, before, frame.decoded.planes))
+        assert all(map(np.array_equal, before, frame.decoded.planes, strict=False))
         drawn = np.dstack([YUVImage(drawn[:3], Coding()).compute(), *drawn[3:]])
     else:
         assert picture[0].start % 2

@@ -1,7 +1,5 @@
 """Colors of decoded videos: the tagged or assumed matrix, and tone mapping from HDR to SDR."""
 
-from __future__ import annotations
-
 import shutil
 import subprocess
 from fractions import Fraction
@@ -38,7 +36,7 @@ def test_an_untagged_video_gets_the_matrix_that_players_use(tmp_path: Path, size
     image = quadrants(*size)
     path = encode_untagged(tmp_path / "a.mp4", image, matrix)
     with av.open(str(path)) as file:
-        assert file.streams.video[0].codec_context.colorspace == 2
+        assert file.streams.video[0].cctx.colorspace == 2
     assert_close(first_image(path), image, tolerance=3)
 
 
@@ -97,9 +95,9 @@ def hdr_video(path: Path, image: NDArray[np.uint8], transfer: int, nits: float) 
     code = np.rint(65535 * hdr_code(light, transfer)).astype(np.uint16)
     with av.open(str(path), "w") as file:
         stream = file.add_stream("ffv1", rate=Fraction(25))
-        stream.height, stream.width = image.shape[:2]
-        stream.pix_fmt = "yuv444p10le"
-        context = stream.codec_context
+        stream.cctx.height, stream.cctx.width = image.shape[:2]
+        stream.cctx.pix_fmt = "yuv444p10le"
+        context = stream.cctx
         context.color_trc, context.color_primaries, context.colorspace, context.color_range = transfer, 9, 9, 1
         for _ in range(2):
             picture = av.VideoFrame.from_ndarray(code, "rgb48le")

@@ -1,7 +1,5 @@
 """Bit depth and colors of outputs: SDR formats get tone-mapped HDR, the others keep its values and tags."""
 
-from __future__ import annotations
-
 from fractions import Fraction
 from pathlib import Path
 from typing import NamedTuple
@@ -55,9 +53,9 @@ def write_video(
     """Write R'G'B' as lossless video with tags: primaries, transfer, matrix."""
     with av.open(str(path), "w") as file:
         stream = file.add_stream("ffv1", rate=Fraction(25))
-        stream.height, stream.width = codes[0].shape[:2]
-        stream.pix_fmt = pixel_format
-        context = stream.codec_context
+        stream.cctx.height, stream.cctx.width = codes[0].shape[:2]
+        stream.cctx.pix_fmt = pixel_format
+        context = stream.cctx
         context.color_primaries, context.color_trc, context.colorspace = tags
         context.color_range = 2 if full_range else 1
         for code in codes:
@@ -293,7 +291,7 @@ def test_image16_is_rotated_like_the_frame(tmp_path: Path, degrees: int) -> None
 def test_hevc_has_the_format_and_tag_that_apple_players_need(tmp_path: Path) -> None:
     path = write("hevc", encode(tmp_path / "a.mkv", moving_images(5), codec="ffv1", options={}))
     with av.open(str(path)) as file:
-        context = file.streams.video[0].codec_context
+        context = file.streams.video[0].cctx
         assert (context.name, context.pix_fmt, context.codec_tag) == ("hevc", "yuv420p10le", "hvc1")
         assert len(list(file.decode(video=0))) == 5
 

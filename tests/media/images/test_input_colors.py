@@ -1,7 +1,5 @@
 """Color profiles, light above white, and the alpha of inputs."""
 
-from __future__ import annotations
-
 import struct
 from fractions import Fraction
 from pathlib import Path

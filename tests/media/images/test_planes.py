@@ -1,7 +1,5 @@
 """Frames that stay in their planes give what they give as RGB."""
 
-from __future__ import annotations
-
 import pickle
 from dataclasses import replace
 from pathlib import Path
@@ -32,8 +30,8 @@ def write_video(path: Path, coding: Coding = CODINGS[0], image: np.ndarray = SCE
     """Write three frames whose planes FFmpeg has converted."""
     with av.open(str(path), "w") as container:
         stream = container.add_stream("libx264", 24, {"qp": "0"})
-        stream.width, stream.height = WIDTH, HEIGHT
-        stream.codec_context.colorspace, stream.codec_context.color_range = coding.matrix, 1 + coding.is_full_range
+        stream.cctx.width, stream.cctx.height = WIDTH, HEIGHT
+        stream.cctx.colorspace, stream.cctx.color_range = coding.matrix, 1 + coding.is_full_range
         for index in range(3):
             frame = av.VideoFrame.from_ndarray(np.roll(image, index, 1), "rgb24")
             frame.colorspace = coding.matrix

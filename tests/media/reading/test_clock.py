@@ -1,7 +1,5 @@
 """Frame times and durations from missing, rounded or disordered timestamps."""
 
-from __future__ import annotations
-
 from fractions import Fraction
 from itertools import pairwise
 

@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 import os
 import struct
 import subprocess
@@ -62,9 +60,9 @@ def test_a_video_of_one_frame_is_read(tmp_path: Path) -> None:
         ("b.mp4", "libx264", "yuv444p", {"crf": "10"}),
         ("c.mkv", "ffv1", "yuv420p10le", {}),
         ("d.webm", "libvpx-vp9", "yuva420p", {"crf": "10", "b": "0", "auto-alt-ref": "0"}),
-        ("e.avi", "mpeg4", "yuv420p", {"qscale": "1"}),
-        ("f.mov", "mjpeg", "yuvj420p", {"qscale": "1"}),
-        ("g.ts", "mpeg2video", "yuv420p", {"qscale": "1"}),
+        ("e.avi", "mpeg4", "yuv420p", {"qmin": "1", "qmax": "1"}),
+        ("f.mov", "mjpeg", "yuvj420p", {"qmin": "1", "qmax": "1"}),
+        ("g.ts", "mpeg2video", "yuv420p", {"qmin": "1", "qmax": "1"}),
         ("h.gif", "gif", "rgb8", {}),
     ],
 )

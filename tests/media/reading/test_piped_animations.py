@@ -1,7 +1,5 @@
 """Animated images in a pipe."""
 
-from __future__ import annotations
-
 import os
 from pathlib import Path
 from threading import Thread

@@ -1,7 +1,5 @@
 """A video is read with the frames, order and times that were encoded, however the file is built."""
 
-from __future__ import annotations
-
 import os
 import struct
 import warnings

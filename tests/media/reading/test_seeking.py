@@ -1,7 +1,5 @@
 """Seeking gives the frames that reading from the start gives, without decoding all before them."""
 
-from __future__ import annotations
-
 import warnings
 from collections.abc import Iterable
 from fractions import Fraction

@@ -1,7 +1,5 @@
 """Times as people type them, excerpts with their audio, and what a file states besides its frames."""
 
-from __future__ import annotations
-
 import struct
 import zipfile
 from fractions import Fraction
@@ -140,7 +138,7 @@ def excerpt_project(tmp_path: Path) -> Path:
     with av.open(str(video)) as source, av.open(str(tmp_path / "clip.mov"), "w") as file:
         file.metadata["timecode"] = "10:00:00:00"
         streams = [file.add_stream_from_template(stream) for stream in source.streams]
-        streams[0].codec_context.framerate = Fraction(25)
+        streams[0].cctx.framerate = Fraction(25)
         for packet in source.demux():
             if packet.size:
                 packet.stream = streams[packet.stream.index]

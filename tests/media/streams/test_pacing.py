@@ -1,7 +1,5 @@
 """When the frames of live sources are due, on a clock that the tests move themselves."""
 
-from __future__ import annotations
-
 import numpy as np
 import pytest
 

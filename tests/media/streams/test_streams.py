@@ -1,7 +1,5 @@
 """Streams that drop, and their credentials."""
 
-from __future__ import annotations
-
 import socket
 from collections.abc import Iterator
 from contextlib import suppress

@@ -1,7 +1,5 @@
 """Streams and files on web servers: certificates, passwords and playlists."""
 
-from __future__ import annotations
-
 import gzip
 import hashlib
 import re
@@ -36,6 +34,7 @@ from isomer.media.streams.web_session import is_local
 
 FRAMES = 12
 pytestmark = pytest.mark.skipif(not shutil.which("openssl"), reason="openssl makes the certificates")
+DIALECT = "HTTP/1.0 "  # with two blanks before the status, which FFmpeg accepts and HTTPX does not
 
 
 class Server(ThreadingHTTPServer):
@@ -120,7 +119,7 @@ def write_video(path: Path, side: int, **options: str) -> None:
     with av.open(str(path), "w", container_options=options) as container:
         stream = container.add_stream("libx264", 4, {"g": "4", "crf": "10", "preset": "ultrafast"})
         assert isinstance(stream, av.VideoStream)
-        stream.width = stream.height = side
+        stream.cctx.width = stream.cctx.height = side
         for image in np.random.default_rng(0).integers(0, 256, (FRAMES, side, side, 3), np.uint8):
             container.mux(stream.encode(av.VideoFrame.from_ndarray(image, "rgb24")))
         container.mux(stream.encode())
@@ -326,7 +325,7 @@ def test_rtsp_is_not_redirected_past_the_verification(serve: Serve, site: Path, 
 
 def test_a_dialect_of_http_is_not_redirected_past_the_verification(serve: Serve) -> None:
     portal, other = serve(), serve("camera")
-    portal.protocol, portal.redirections = "ICY", {"/video": (302, f"{other.url}/clip.mp4")}
+    portal.protocol, portal.redirections = DIALECT, {"/video": (302, f"{other.url}/clip.mp4")}
     with pytest.raises(InputError, match="cannot be opened"):
         read_sides(f"{portal.url}/video")
     assert not other.paths
@@ -420,7 +419,7 @@ def proxy(serve: Serve, monkeypatch: pytest.MonkeyPatch) -> Server:
 
 
 @pytest.mark.parametrize(
-    ("host", "protocol"), [("127.0.0.1", "HTTP/1.0"), ("camera.test", "HTTP/1.0"), ("127.0.0.1", "ICY")]
+    ("host", "protocol"), [("127.0.0.1", "HTTP/1.0"), ("camera.test", "HTTP/1.0"), ("127.0.0.1", DIALECT)]
 )
 def test_a_local_camera_is_read_without_the_proxy(serve: Serve, proxy: Server, host: str, protocol: str) -> None:
     camera = serve()
@@ -518,7 +517,7 @@ def test_a_camera_that_states_an_endless_length_is_opened_again(serve: Serve, ca
 
 def test_a_server_with_a_dialect_of_http_is_read(serve: Serve) -> None:
     server = serve()
-    server.protocol = "ICY"
+    server.protocol = DIALECT
     assert read_sides(f"{server.url}/32/list0.ts") == [32] * 4
 
 

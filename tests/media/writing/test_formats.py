@@ -1,7 +1,5 @@
 """Each format as its own library reads it."""
 
-from __future__ import annotations
-
 import json
 import zipfile
 from pathlib import Path
@@ -186,8 +184,8 @@ def test_json_without_objects_is_valid(tmp_path: Path, format_name: str) -> None
 def test_prores_has_alpha_that_editors_read(tmp_path: Path) -> None:
     with av.open(str(write_scene(tmp_path, "prores"))) as container:
         stream = container.streams.video[0]
-        assert (stream.codec_context.codec.name, stream.codec_context.codec_tag) == ("prores", "ap4h")
-        assert stream.codec_context.pix_fmt in ("yuva444p10le", "yuva444p12le")
+        assert (stream.cctx.codec.name, stream.cctx.codec_tag) == ("prores", "ap4h")
+        assert stream.cctx.pix_fmt in ("yuva444p10le", "yuva444p12le")
         frames = list(container.decode(stream))
     assert len(frames) == COUNT
     for index, frame in enumerate(frames):

@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 import os
 import sys
 import warnings
@@ -193,7 +191,7 @@ def test_h264_videos_play_in_browsers(clip: Path, format_name: str) -> None:
     path = write_all(format_name, None, open_frames(clip))
     with av.open(str(path)) as container:
         stream = container.streams.video[0]
-        context = stream.codec_context
+        context = stream.cctx
         assert (context.name, context.pix_fmt, stream.average_rate) == ("h264", "yuv420p", Fraction(25))
         assert (context.colorspace, context.color_range) == (1, 1)  # BT.709, limited
         assert container.duration == pytest.approx(30 / 25 * av.time_base, rel=0.01)
@@ -239,7 +237,7 @@ def test_a_video_with_pixels_that_are_not_square_keeps_its_shape(
     path = write_all(format_name, tmp_path / name, source)
     with av.open(str(path)) as container:
         stream = container.streams.video[0]
-        shape = stream.width * (stream.sample_aspect_ratio or 1) / stream.height
+        shape = stream.cctx.width * (stream.sample_aspect_ratio or 1) / stream.cctx.height
         has_pixel_aspect = (stream.sample_aspect_ratio or 1) != 1
     assert float(shape) == pytest.approx(180 * Fraction(aspect) / 144, rel=0.01)
     assert has_pixel_aspect == (format_name in ("overlay", "mask", "prores"))

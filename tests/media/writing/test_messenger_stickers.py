@@ -1,7 +1,5 @@
 """Stickers for messengers, held against their limits by readers that did not write them."""
 
-from __future__ import annotations
-
 import json
 import shutil
 import subprocess

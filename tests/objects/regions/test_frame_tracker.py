@@ -1,7 +1,5 @@
 """The tracker on drawn scenes in which objects meet, cross, leave and split."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from typing import Any

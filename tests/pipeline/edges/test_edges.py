@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from itertools import product, repeat
 
 import cv2
@@ -205,7 +203,9 @@ def test_a_moving_outline_is_calmer_than_with_single_frames() -> None:
     maps = [coarsen(np.roll(disc, (rng.integers(-2, 3), 5 * n + rng.integers(-2, 3)), (0, 1))) for n in range(10)]
 
     def flicker(refine_frame):
-        alphas = [np.roll(f.alpha_values() / 255, -5 * f.index, 1) for f in map(refine_frame, frames, maps)]
+        alphas = [
+            np.roll(f.alpha_values() / 255, -5 * f.index, 1) for f in map(refine_frame, frames, maps, strict=False)
+        ]
         return np.abs(np.diff(alphas, axis=0)).sum()
 
     refiner = EdgeRefiner("refined")

@@ -119,7 +119,7 @@ def test_the_tracker_runs_between_key_frames_only_where_the_flow_loses_the_objec
         with Session([frame.image for frame in frames], detail=0) as session:
             session.click(0, 45, 100)
             color_sam.sought.clear()
-            assert min(map(iou, session.masks(), np.array(truth) > 0)) > 0.85
+            assert min(map(iou, session.masks(), np.array(truth) > 0, strict=False)) > 0.85
             assert len(color_sam.sought) <= most
 
 

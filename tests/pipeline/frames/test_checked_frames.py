@@ -1,7 +1,5 @@
 """Input of a Segmenter: anything but RGB images is refused with a remedy, and arrays can be reused."""
 
-from __future__ import annotations
-
 import multiprocessing
 import sys
 import threading

@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 import re
 import signal
 import threading
@@ -110,8 +108,8 @@ def paused_video(tmp_path: Path) -> Path:
     path = tmp_path / "pausing.mkv"
     with av.open(str(path), "w") as file:
         stream = file.add_stream("ffv1", rate=25)
-        stream.width, stream.height, stream.pix_fmt = 16, 16, "yuv420p"
-        stream.codec_context.time_base = Fraction(1, 1000)
+        stream.cctx.width, stream.cctx.height, stream.cctx.pix_fmt = 16, 16, "yuv420p"
+        stream.cctx.time_base = Fraction(1, 1000)
         for stamp in (0, 40, 3_600_000):
             frame = av.VideoFrame(16, 16, "yuv420p")
             frame.pts, frame.time_base = stamp, Fraction(1, 1000)

@@ -1,7 +1,5 @@
 """When the slow networks run, and what the frames between get."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 import numpy as np

@@ -1,7 +1,5 @@
 """Averaging of the maps of neighboring key frames, on maps with known flow."""
 
-from __future__ import annotations
-
 import weakref
 from collections.abc import Iterator
 from itertools import pairwise

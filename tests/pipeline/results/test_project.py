@@ -1,7 +1,5 @@
 """Project files: stored results are selected from and corrected without segmenting the video again."""
 
-from __future__ import annotations
-
 import json
 import shutil
 import zipfile
@@ -347,7 +345,7 @@ def remove_entry(archive: Path, name: str) -> None:
 
 BROKEN = {
     "not JSON": lambda project: project.write_text("{"),
-    "maximum recursion depth": lambda project: project.write_text("[" * 99_999),
+    "while decoding a JSON array": lambda project: project.write_text("[" * 99_999),
     "'str' object has no attribute": edit_document(lambda document: document.update(corrections=["x"])),
     "cannot convert float infinity": edit_document(
         lambda document: document.update(corrections=[{"frame": float("inf")}])

@@ -1,7 +1,5 @@
 """`start` and `end` on a project."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import numpy as np

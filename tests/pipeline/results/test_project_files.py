@@ -1,7 +1,5 @@
 """A project loses no edit and no correction, and finds its video after a move."""
 
-from __future__ import annotations
-
 import json
 import shutil
 import unicodedata
@@ -39,7 +37,7 @@ def template(tmp_path_factory: pytest.TempPathFactory) -> Path:
     video.parent.mkdir(parents=True)
     with video.open("wb") as file, av.open(file, "w", "mp4") as container:
         stream = container.add_stream("libx264", rate=24)
-        stream.width, stream.height = WIDTH, HEIGHT
+        stream.cctx.width, stream.cctx.height = WIDTH, HEIGHT
         for frame, _ in render_boxes(BOXES, 4):
             container.mux(stream.encode(av.VideoFrame.from_ndarray(frame.image, "rgb24")))
             write_image(folder / "masks" / f"{frame.name}.png", frame.mask(0.5).astype(np.uint8) * 255)

@@ -1,7 +1,5 @@
 """A project belongs to its frames alone, its corrections apply to its video too, and no command erases them."""
 
-from __future__ import annotations
-
 import json
 import shutil
 from pathlib import Path

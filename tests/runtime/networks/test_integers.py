@@ -1,7 +1,5 @@
 """Networks in 8-bit integers. Versions of a runtime read one file differently, so `.ci/run lowest` runs these too."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import numpy as np
@@ -65,7 +63,7 @@ def test_transposed_weights_become_convolutions_too() -> None:
     converted = to_convolutions(core().read_model(path))
     assert sum(node.get_type_name() == "Convolution" for node in converted.get_ordered_ops()) >= 6 * 4
     models = to_float(core().read_model(path)), converted
-    for model in models:  # as `load_network` does; with variable sides, OpenVINO 2025.0 computes wrong values
+    for model in models:  # as `load_network` does
         model.reshape({number: list(values.shape) for number, values in enumerate(inputs)})
     expected, actual = (
         core().compile_model(model, "CPU", {"INFERENCE_PRECISION_HINT": "f32"})(inputs)[0] for model in models

@@ -1,7 +1,5 @@
 """The networks in the package: all files of a model match, and segmenting needs no PyTorch."""
 
-from __future__ import annotations
-
 import subprocess
 import sys
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Checks of packages: versions that Isomer supports, a single OpenCV and ONNX Runtime, the codecs of FFmpeg."""
 
-from __future__ import annotations
-
 import re
 from importlib import metadata
 from importlib.util import find_spec

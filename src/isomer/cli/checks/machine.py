@@ -1,7 +1,5 @@
 """Checks of the machine: GPU, cache folder and limits."""
 
-from __future__ import annotations
-
 import os
 import shutil
 import sys

@@ -1,7 +1,5 @@
 """Check of all networks: each reproduces its stored answer, in the way in which this processor runs it."""
 
-from __future__ import annotations
-
 from collections import Counter
 
 from isomer.cli.checks.result import CheckResult, CheckState

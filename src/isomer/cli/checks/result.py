@@ -1,13 +1,11 @@
 """Results of the checks."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass, field
-from enum import Enum
+from enum import StrEnum
 
 
-class CheckState(str, Enum):
+class CheckState(StrEnum):
     """State of a checked part."""
 
     ok = "ok"

@@ -1,7 +1,5 @@
 """Running of all checks. Each check imports its packages itself, so that a broken package is a result too."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from functools import partial
 

@@ -154,7 +154,7 @@ class _Run:
         self._video, self._format_name, self._format = video, output_format, find_format(output_format)
         self._options = configuration.as_dict(SegmenterOptions)
         # Without threads, stages do not slow each other.
-        self._stream = load_stream(VideoOptions(**self._options | {"ahead": 0}))
+        self._stream = load_stream(VideoOptions(**dict[str, Any](self._options, ahead=0)))
         values = configuration.preset_values
         backend = configuration.backend
         if isinstance(backend, str):

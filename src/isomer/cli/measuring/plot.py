@@ -1,7 +1,5 @@
 """Chart of the time per stage, with matplotlib (the extra `plots`)."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from pathlib import Path
 from typing import Any

@@ -1,7 +1,5 @@
 """Random motions of a composition, and the main objects that follow from them."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Sequence
 
 import cv2

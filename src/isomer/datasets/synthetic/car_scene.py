@@ -1,7 +1,5 @@
 """A drawn scene for demonstrations and tests: a car drives through a landscape while the camera follows."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Any
 
@@ -77,7 +75,7 @@ def _rows(size: tuple[int, int]) -> _Field:
 
 def _smooth_edge(distance: NDArray[Any]) -> Mask:
     """Return alpha, uint8 [H, W], from the signed distance to the edge in pixels, positive inside."""
-    return np.clip((distance + 0.5) * 255, 0, 255).astype(np.uint8)
+    return np.asarray(np.clip((distance + 0.5) * 255, 0, 255), np.uint8)
 
 
 def _sky(rng: np.random.Generator, size: tuple[int, int]) -> Image:

@@ -1,7 +1,5 @@
 """Writing of rendered scenes as videos and datasets."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from fractions import Fraction
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Composes frames at random: a photograph with its own object, cutouts beside it, and what people hold or touch."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import cv2

@@ -4,8 +4,6 @@
 neither the frame nor the seams of a cutout give them away.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Literal

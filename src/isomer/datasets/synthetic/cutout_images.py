@@ -1,7 +1,5 @@
 """Folders of single images with masks, read one at a time."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from functools import cached_property
 from pathlib import Path

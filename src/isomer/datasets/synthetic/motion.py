@@ -1,7 +1,5 @@
 """Motions of synthetic scenes: smooth functions of the time in frames."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import dataclass
 

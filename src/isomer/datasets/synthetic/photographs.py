@@ -1,7 +1,5 @@
 """The photographs that compositions are made of, in groups by what they can serve as."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from functools import lru_cache
 from pathlib import Path

@@ -3,8 +3,6 @@
 All lengths and places are in pixels. A function that returns a mask gives uint8 [H, W] with soft edges.
 """
 
-from __future__ import annotations
-
 import string
 from itertools import product
 

@@ -1,7 +1,5 @@
 """Scenes of moving layers, with rendered frames, masks and exact optical flow."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass
 from functools import reduce

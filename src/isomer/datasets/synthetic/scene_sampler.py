@@ -1,7 +1,5 @@
 """Random scenes from images with masks, with moving objects and a moving camera."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from pathlib import Path
 from typing import Any

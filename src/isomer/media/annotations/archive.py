@@ -1,7 +1,5 @@
 """Zips of masks, and the zips in which annotation tools export."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from functools import partial
 from pathlib import Path, PurePosixPath

@@ -1,7 +1,5 @@
 """COCO JSON, with an annotation per object and frame, and YouTube-VIS JSON, with one per object."""
 
-from __future__ import annotations
-
 import json
 from collections import Counter
 from collections.abc import Iterator, Sequence

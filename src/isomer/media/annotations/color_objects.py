@@ -1,7 +1,5 @@
 """Objects that are told apart by color, as many tools save them: red, green and blue on black."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterable
 

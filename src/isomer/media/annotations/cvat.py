@@ -1,7 +1,5 @@
 """CVAT's XML: a track per object, with a shape for each frame in which it changes."""
 
-from __future__ import annotations
-
 import html
 import math
 import re

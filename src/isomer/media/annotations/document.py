@@ -1,7 +1,5 @@
 """Text files that describe all frames, and how the writers of such formats produce them."""
 
-from __future__ import annotations
-
 import json
 import tempfile
 from abc import abstractmethod

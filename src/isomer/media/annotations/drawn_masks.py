@@ -1,7 +1,5 @@
 """Masks that are drawn from the shapes of an annotation file; what the readers of all such formats share."""
 
-from __future__ import annotations
-
 import re
 import reprlib
 import warnings
@@ -10,7 +8,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
 from fractions import Fraction
 from pathlib import Path, PurePosixPath
-from typing import Any, TypeVar
+from typing import Any
 
 import numpy as np
 from numpy.typing import NDArray
@@ -26,7 +24,6 @@ _INVALID_CHARACTERS = re.compile("[\0-\x1f\x7f-\x9f\ud800-\udfff]")  # control c
 _UPLOAD_PREFIX = re.compile("[0-9a-f]{8}-(?=.)")
 """Random digits that Label Studio puts before the name of every uploaded image."""
 
-_Track = TypeVar("_Track", int, str)
 
 Segmentation = Any
 """Shape of an object as COCO has it: polygons [[x, y, x, y, ...], ...] or run lengths (`RLE`)."""
@@ -123,7 +120,7 @@ def _rotate(x: NDArray[np.float64], y: NDArray[np.float64], degrees: float, pivo
     return [float(value) for value in np.stack((x, y), axis=1).ravel()]
 
 
-def assign_object_ids(tracks: Iterable[_Track]) -> dict[_Track, int]:
+def assign_object_ids[Track: (int, str)](tracks: Iterable[Track]) -> dict[Track, int]:
     """Map track IDs or labels to object IDs: the same numbers if all are 1 to 255, else numbers in their order."""
     distinct = list(dict.fromkeys(tracks))
     if len(distinct) > 255:

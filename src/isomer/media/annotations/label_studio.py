@@ -1,7 +1,5 @@
 """Label Studio's JSON: a task per frame, with a region for each object."""
 
-from __future__ import annotations
-
 import os
 from collections import Counter
 from collections.abc import Iterator, Sequence

@@ -1,7 +1,5 @@
 """One image of a mask, decoded without loss, and the question which of its channels is the mask."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from pathlib import Path
 from typing import Any, NamedTuple

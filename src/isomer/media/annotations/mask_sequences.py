@@ -1,7 +1,5 @@
 """Masks as images, in a folder or a zip, and as videos."""
 
-from __future__ import annotations
-
 import warnings
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from fractions import Fraction

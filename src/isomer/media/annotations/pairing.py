@@ -1,7 +1,5 @@
 """Masks together with the frames of their video."""
 
-from __future__ import annotations
-
 import warnings
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace

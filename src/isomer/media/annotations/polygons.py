@@ -1,7 +1,5 @@
 """Conversion of masks to polygons and back."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from functools import partial, reduce
 

@@ -1,7 +1,5 @@
 """Prompts for other segmenters and matting tools, as JSON: a box, points and a mask of each object."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 from contextlib import ExitStack

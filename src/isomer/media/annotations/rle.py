@@ -1,7 +1,5 @@
 """Run-length encoding of masks, as in COCO (along the columns, compressed to a string) and as in Label Studio."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import TypedDict
 

@@ -1,7 +1,5 @@
 """Opening finished masks of any format; each format has a module of its own."""
 
-from __future__ import annotations
-
 import json
 import math
 from collections.abc import Iterator, Sequence

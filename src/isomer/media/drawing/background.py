@@ -1,7 +1,5 @@
 """Backgrounds of composites: a color, an image, a video, the frame with or without an effect, or transparency."""
 
-from __future__ import annotations
-
 import math
 import re
 from collections.abc import Iterator

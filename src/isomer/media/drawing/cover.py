@@ -1,7 +1,5 @@
 """The cover: the area that is replaced to hide an object. It is generous, so that no face shows."""
 
-from __future__ import annotations
-
 import math
 from collections import deque
 from collections.abc import Iterator, Sequence

@@ -4,8 +4,6 @@ After Forte and Pitié, "Approximate fast foreground colour estimation", ICIP 20
 sides, here on a coarse grid. Each pixel gets the colors nearest to them whose blend is the image.
 """
 
-from __future__ import annotations
-
 import math
 from collections.abc import Iterator, Sequence
 from typing import Any

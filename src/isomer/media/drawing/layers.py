@@ -1,7 +1,5 @@
 """What lies between the object and its background, such as a title or a rim, and how such layers are stacked."""
 
-from __future__ import annotations
-
 import math
 from typing import Any, NamedTuple
 

@@ -1,7 +1,5 @@
 """Drawing of overlays: the object tinted and outlined, the rest dimmed."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """Move and scale a layer: a title, a picture, or the frame of the object."""
 
-from __future__ import annotations
-
 import warnings
 from typing import Any, NamedTuple
 

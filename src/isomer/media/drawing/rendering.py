@@ -4,8 +4,6 @@ All functions return uint8 images of the frame's size: gray [H, W], RGB [H, W, 3
 Those that end in 16 return uint16 if the frame has `load_image16`. In a frame with bars, they draw in its picture.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from dataclasses import KW_ONLY, dataclass, replace
 from fractions import Fraction
@@ -15,7 +13,7 @@ import cv2
 import numpy as np
 from numpy.typing import NDArray
 
-from isomer.masks import Window, create_disc, probability_to_uint8
+from isomer.masks import Window, create_disc, label_mask, probability_to_uint8
 from isomer.media.bars import has_blurred_bars
 from isomer.media.drawing.background import (
     Background,
@@ -422,7 +420,7 @@ def _adjust(alpha: NDArray[np.uint8], options: RenderOptions) -> NDArray[np.uint
         filled = cv2.drawContours(np.zeros_like(alpha), contours, -1, 255, cv2.FILLED)
         alpha[(filled > 0) & (alpha < 128)] = 255
     if options.min_area:
-        _, regions = cv2.connectedComponents((alpha > 0).view(np.uint8))
+        _, regions = label_mask(alpha > 0)
         areas = np.bincount(regions[alpha > 127], minlength=int(regions.max()) + 1)
         alpha = np.where((areas < options.min_area)[regions], np.uint8(0), alpha)
     if options.grow:

@@ -4,8 +4,6 @@ The screen lights the rim, and videos store color at half the resolution. So eve
 no unmixing by alpha removes.
 """
 
-from __future__ import annotations
-
 import math
 from collections.abc import Sequence
 from typing import Any

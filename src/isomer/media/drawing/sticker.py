@@ -1,7 +1,5 @@
 """A sticker: the object, cropped by one steady window per shot, with room for its rim."""
 
-from __future__ import annotations
-
 import math
 from collections.abc import Callable, Generator, Iterable, Sequence
 from dataclasses import dataclass, replace
@@ -47,7 +45,7 @@ class _StickerFrame(NamedTuple):
 
 def crop_to_sticker(
     segmented: Iterable[SegmentedFrame], source: Source, images: Iterable[Frame], options: RenderOptions
-) -> tuple[Source, Generator[SegmentedFrame, None, None], RenderOptions]:
+) -> tuple[Source, Generator[SegmentedFrame], RenderOptions]:
     """Read the frames, and return the source, the frames and the render options of their sticker.
 
     Only the alpha is kept meanwhile, so `images` has to give the frames of the source once more.
@@ -59,7 +57,7 @@ def crop_to_sticker(
     frames, windows = _find_windows(segmented, options, alphas)
     size, boxes, options = _fit_windows(windows, source, options)
 
-    def read() -> Generator[SegmentedFrame, None, None]:
+    def read() -> Generator[SegmentedFrame]:
         last_index, shot = max(frames), None
         with alphas:
             for image in images:

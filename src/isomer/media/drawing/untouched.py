@@ -1,7 +1,5 @@
 """The parts of a frame that outputs leave as they are: its bars, and the boxes that a user has named."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from functools import cache
 from typing import Any

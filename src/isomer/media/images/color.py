@@ -1,7 +1,5 @@
 """Conversion of decoded frames to RGB: 8-bit BT.709 with HDR toned down, or 16 bits in their own color space."""
 
-from __future__ import annotations
-
 from functools import cache
 from typing import Any, NamedTuple
 
@@ -84,7 +82,7 @@ class RGBConverter:
         """Return a frame as SDR of BT.709. This changes the color space that the frame states."""
         tags = get_color_space(picture)
         picture.colorspace = tags.matrix
-        # Otherwise PyAV 17 also converts primaries and transfer, which fails for rare ones.
+        # Otherwise PyAV also converts primaries and transfer, which fails for rare ones.
         picture.color_trc = picture.color_primaries = _UNSPECIFIED
         if not _is_wide(tags):
             return np.asarray(self._reformat(picture, self._formats[0], Interpolation.BILINEAR), np.uint8)

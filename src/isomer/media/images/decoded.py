@@ -1,7 +1,5 @@
 """The image of a frame as its decoder gave it. RGB is made on demand, at the size that is asked for."""
 
-from __future__ import annotations
-
 from abc import abstractmethod
 
 import cv2

@@ -3,8 +3,6 @@
 FFmpeg's encoder states neither the primaries nor the software, by which a later run knows its own files.
 """
 
-from __future__ import annotations
-
 import struct
 import zlib
 

@@ -1,7 +1,5 @@
 """Images that OpenCV cannot decode, through FFmpeg (PyAV): EXR, DPX, JPEG 2000, TGA and HEIC."""
 
-from __future__ import annotations
-
 import io
 import re
 from typing import Any
@@ -30,14 +28,14 @@ def decode_with_ffmpeg(data: bytes, codec: str, max_pixels: int) -> NDArray[Any]
         if codec == "heif":
             return _decode_heif(data, max_pixels)
         return _to_array(_decode_picture(data, codec, max_pixels))
-    except (av.error.FFmpegError, IndexError, StopIteration, ValueError):  # also for a file without a stream or a frame
+    except av.error.FFmpegError, IndexError, StopIteration, ValueError:  # also for a file without a stream or a frame
         return None
 
 
 def _decode_picture(data: bytes, codec: str, max_pixels: int) -> VideoFrame:
     decoder = av.CodecContext.create(codec, "r")
     assert isinstance(decoder, VideoCodecContext)
-    decoder.options = decoder_options(max_pixels)
+    decoder.options = {**decoder_options(max_pixels)}
     pictures = [*decoder.decode(Packet(data)), *decoder.decode(None)]
     if not pictures or pictures[0].width * pictures[0].height > max_pixels:
         raise ValueError("no picture within the limit")
@@ -83,7 +81,7 @@ def _to_array(picture: VideoFrame) -> NDArray[Any]:
 
 def _decode_heif(data: bytes, max_pixels: int) -> NDArray[np.uint8]:
     """Decode a HEIC or AVIF image, which is a video of one frame or, from most cameras, a grid of tiles."""
-    with av.open(io.BytesIO(data), format="mov", options=decoder_options(max_pixels)) as container:
+    with av.open(io.BytesIO(data), "r", format="mov", options=decoder_options(max_pixels)) as container:
         grids = list(_TILE_GRID.finditer(describe(container)))
         if not grids:
             picture = next(container.decode(container.streams.best("video") or container.streams.video[0]))
@@ -105,7 +103,7 @@ def has_alpha_image(head: bytes) -> bool:
 def _decode_alpha(container: InputContainer, picture: VideoFrame) -> NDArray[np.uint8] | None:
     """Return the gray image that is stored behind a picture and has its size; None if there is none."""
     for stream in container.streams.video[1:]:
-        if stream.format and stream.format.name.startswith("gray"):
+        if stream.cctx.format and stream.cctx.format.name.startswith("gray"):
             container.seek(0)
             gray = next(container.decode(stream))
             assert isinstance(gray, VideoFrame)

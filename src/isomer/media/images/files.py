@@ -3,8 +3,6 @@
 All functions raise `InputError` if a file cannot be read or written, is no such image, or has more than `max_pixels`.
 """
 
-from __future__ import annotations
-
 import re
 import struct
 import warnings
@@ -334,7 +332,7 @@ def _read_orientation(data: bytes) -> Any:
             else:
                 exif.load(Image.open(BytesIO(data), formats=("JPEG", "WEBP")).info.get("exif", b""))
             return exif.get(_ORIENTATION, 1)
-        except (OSError, SyntaxError, ValueError, struct.error):
+        except OSError, SyntaxError, ValueError, struct.error:
             return 1
 
 

@@ -4,8 +4,6 @@ It decodes a mask 1.3 to 1.5 times as fast as OpenCV and Pillow, and 4 to 5 time
 the same results. OpenCV has no palettes and no chunks of text or color space, and Pillow no colors of 16 bits.
 """
 
-from __future__ import annotations
-
 import struct
 import zlib
 from contextlib import suppress
@@ -71,7 +69,7 @@ def parse(data: bytes) -> Png:
             position += 12 + length
         joined = {kind: b"".join(contents) for kind, contents in chunks.items()}
         return Png(Header(*struct.unpack_from(">IIBB", joined[b"IHDR"])), joined)
-    except (KeyError, struct.error):
+    except KeyError, struct.error:
         raise ValueError("not a whole PNG") from None
 
 

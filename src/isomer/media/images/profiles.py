@@ -1,7 +1,5 @@
 """Conversion of images with an ICC profile to sRGB, by Little CMS (Pillow)."""
 
-from __future__ import annotations
-
 import io
 import re
 import warnings
@@ -30,7 +28,7 @@ def to_srgb(image: NDArray[np.uint8], data: bytes, path: str | Path) -> NDArray[
             return np.array(transform.apply(Image.fromarray(image)))
         with Image.open(io.BytesIO(data)) as stored:  # OpenCV has made RGB of the inks without the profile
             return np.array(transform.apply(ImageOps.exif_transpose(stored))) if stored.mode == "CMYK" else image
-    except (OSError, ValueError, ImageCms.PyCMSError):
+    except OSError, ValueError, ImageCms.PyCMSError:
         warnings.warn(f"{Path(path).parent}: a color profile is damaged; such images are read as sRGB", stacklevel=2)
         return image
 
@@ -40,7 +38,7 @@ def has_profile(data: bytes) -> bool:
     profile = _read_profile(data)
     try:
         return profile is not None and _create_transform(profile) is not None
-    except (OSError, ImageCms.PyCMSError):
+    except OSError, ImageCms.PyCMSError:
         return False
 
 
@@ -53,7 +51,7 @@ def _read_profile(data: bytes) -> bytes | None:
     try:
         with Image.open(io.BytesIO(data), formats=("JPEG", "PNG", "TIFF", "WEBP")) as stored:
             profile = stored.info.get("icc_profile")
-    except (OSError, ValueError, Image.DecompressionBombError):
+    except OSError, ValueError, Image.DecompressionBombError:
         return None
     return profile if isinstance(profile, bytes) else None
 

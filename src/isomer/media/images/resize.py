@@ -1,15 +1,10 @@
 """Resizing of images, and the input sizes of networks."""
 
-from __future__ import annotations
-
 import math
-from typing import TypeVar
 
 import cv2
 import numpy as np
 from numpy.typing import NDArray
-
-_Level = TypeVar("_Level", np.uint8, np.uint16, np.float32)
 
 
 def network_size(width: int, height: int, size: int, stride: int, fewest: int = 1) -> tuple[int, int]:
@@ -22,7 +17,7 @@ def network_size(width: int, height: int, size: int, stride: int, fewest: int = 
     return columns * stride, rows * stride
 
 
-def downscale(image: NDArray[_Level], size: tuple[int, int]) -> NDArray[_Level]:
+def downscale[Level: (np.uint8, np.uint16, np.float32)](image: NDArray[Level], size: tuple[int, int]) -> NDArray[Level]:
     """Shrink an image or a map [H, W, ...] to (width, height), with about the result of area means but much faster.
 
     Bilinear interpolation skips pixels below half the size, and only means of 2 x 2 pixels are fast. So the image is
@@ -39,7 +34,9 @@ def downscale(image: NDArray[_Level], size: tuple[int, int]) -> NDArray[_Level]:
     return result.astype(image.dtype, copy=False)
 
 
-def resize_image(image: NDArray[_Level], size: tuple[int, int]) -> NDArray[_Level]:
+def resize_image[Level: (np.uint8, np.uint16, np.float32)](
+    image: NDArray[Level], size: tuple[int, int]
+) -> NDArray[Level]:
     """Resize an image [H, W, 3] to (width, height), by area means if it gets smaller, else bilinearly."""
     shrinks = size[0] * size[1] < image.shape[0] * image.shape[1]
     resized = cv2.resize(image, size, interpolation=cv2.INTER_AREA if shrinks else cv2.INTER_LINEAR)

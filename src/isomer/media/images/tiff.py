@@ -3,8 +3,6 @@
 Pillow writes no colors of 16 bits, and its reader of directories warns of damage if it gets only the start of a file.
 """
 
-from __future__ import annotations
-
 import struct
 from contextlib import suppress
 from fractions import Fraction

@@ -4,19 +4,15 @@ A pass over all pixels of an HD frame takes milliseconds, and so does picking si
 picked row by row, and what is computed from them stays in the processor's cache.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from functools import lru_cache
-from typing import Any, TypeVar
+from typing import Any
 
 import cv2
 import numpy as np
 from numpy.typing import NDArray
 
 from isomer.masks import Window
-
-_Value = TypeVar("_Value", bound=np.generic)
 
 _BATCH = 30_000  # pixels of the tiles that are processed at once; OpenCV's `remap` takes no more rows than 32,766
 _CORNERS = np.indices((2, 2), np.float32).reshape(2, 4, 1)  # rows and columns of a tile's corners, in sides
@@ -40,9 +36,9 @@ class Tiles:
         self._tops, self._lefts = tops.astype(np.float32), lefts.astype(np.float32)
         self._starts = (tops * width + lefts)[:, None] + width * np.arange(side)
 
-    def take(self, image: NDArray[_Value]) -> NDArray[_Value]:
+    def take[Value: np.generic](self, image: NDArray[Value]) -> NDArray[Value]:
         """Return the pixels of the tiles in a contiguous image or map [H, W, ...]."""
-        pixels: NDArray[_Value] = self._runs(image)[self._starts].view(image.dtype)
+        pixels: NDArray[Value] = self._runs(image)[self._starts].view(image.dtype)
         return pixels.reshape(-1, self.side**2, *image.shape[2:])
 
     def put(self, image: NDArray[Any], values: NDArray[Any]) -> None:
@@ -85,7 +81,7 @@ def find_tiles(mask: NDArray[np.uint8], side: int) -> Iterator[Tiles]:
         yield Tiles(tops[start : start + count], lefts[start : start + count], side, width)
 
 
-def max_pool(values: NDArray[_Value], side: int) -> NDArray[_Value]:
+def max_pool[Value: np.generic](values: NDArray[Value], side: int) -> NDArray[Value]:
     """Return the largest value in each tile of a map [H, W], as [ceil(H / side), ceil(W / side)]."""
     for _ in range(2):
         count, rest = divmod(len(values), side)

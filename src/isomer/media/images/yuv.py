@@ -1,7 +1,5 @@
 """Images as 8-bit videos store them. This is own code for speed: FFmpeg's conversion takes twice as long."""
 
-from __future__ import annotations
-
 from functools import cache
 from typing import Any, NamedTuple
 

@@ -1,7 +1,5 @@
 """Audio of video files, synchronized with the frames."""
 
-from __future__ import annotations
-
 import math
 import re
 import warnings
@@ -10,7 +8,6 @@ from contextlib import contextmanager
 from copy import copy
 from itertools import islice
 from pathlib import Path
-from typing import TypeAlias
 
 import av
 from av import AudioFrame, AudioStream, Packet
@@ -20,7 +17,7 @@ from av.stream import Stream
 from isomer.media.reading.demux import describe_stream, fraction, open_container, select_stream
 from isomer.media.reading.timestamps import PacketTimestamps
 
-DecodedPacket: TypeAlias = "tuple[Packet[Stream] | None, list[AudioFrame]]"
+type DecodedPacket = tuple[Packet[Stream] | None, list[AudioFrame]]
 """A packet with the frames that the decoder has after it, or None with the last frames."""
 
 _MAX_TRIES = 64  # number of packets at the start that may fail to decode before the audio is given up
@@ -85,7 +82,7 @@ def find_audio(path: Path, start: float, max_pixels: int) -> AudioSource | None:
             return None
         stream = select_stream(container.streams.audio, container.streams.best("audio"))
         _drop_custom_layout(container, stream)
-        can_decode = stream.codec_context is not None
+        can_decode = stream.cctx is not None
         packet: Packet[Stream] | None = None
         for packet in islice(_packets(container, stream), _MAX_TRIES) if can_decode else ():
             if frames := _decode(stream, packet):
@@ -102,8 +99,8 @@ def find_audio(path: Path, start: float, max_pixels: int) -> AudioSource | None:
 def _drop_custom_layout(container: InputContainer, stream: AudioStream) -> None:
     """Remove an unusual channel order, such as that of 7.1 in QuickTime: PyAV frees it twice, which crashes."""
     custom = re.search(r"\d+ channels(?= \()", describe_stream(container, stream))
-    if custom and stream.codec_context is not None:
-        stream.codec_context.layout = custom[0]
+    if custom and stream.cctx is not None:
+        stream.cctx.layout = custom[0]
 
 
 def _packets(container: InputContainer, stream: AudioStream) -> Iterator[Packet[Stream]]:
@@ -115,7 +112,7 @@ def _packets(container: InputContainer, stream: AudioStream) -> Iterator[Packet[
                 timestamps.repair(packet)
                 if packet.stream is stream and not packet.is_corrupt:
                     yield packet
-    except (IndexError, av.error.FFmpegError):  # `isomer.media.reading.video` handles both, and warns of damage
+    except IndexError, av.error.FFmpegError:  # `isomer.media.reading.video` handles both, and warns of damage
         pass
 
 
@@ -124,6 +121,6 @@ def _decode(stream: AudioStream, packet: Packet[Stream] | None) -> list[AudioFra
     if packet is not None and packet.has_sidedata("encryption_info"):
         return None
     try:
-        return stream.codec_context.decode(packet)
+        return stream.cctx.decode(packet)
     except av.error.FFmpegError:
         return None

@@ -1,14 +1,12 @@
 """Opening video files with FFmpeg (PyAV), which reads no other files, and selecting the video stream."""
 
-from __future__ import annotations
-
 import errno
 import re
 import warnings
 from collections.abc import Sequence
 from fractions import Fraction
 from pathlib import Path
-from typing import Any, TypeVar, cast
+from typing import Any
 
 import av
 from av import VideoStream
@@ -19,8 +17,6 @@ from av.stream import Disposition, Stream
 from isomer.errors import ArgumentWarning, InputError
 from isomer.media.reading.pipe import find_pipe
 
-_Stream = TypeVar("_Stream", bound=Stream)
-
 # A file may name other files and addresses (playlists, concat scripts, data references), which FFmpeg would
 # open. Only these formats are read, each whole in its file, and only from the file system.
 _FORMATS = (
@@ -28,8 +24,6 @@ _FORMATS = (
     "ogg,rm,vc1,wtv,yuv4mpegpipe"
 )
 _IMAGE_PIPES = "bmp_pipe,jpeg_pipe,pam_pipe,pgm_pipe,png_pipe,ppm_pipe,webp_pipe"  # images one after the other
-# Tags may be in any encoding. PyAV 19 accepts all, and has no such option.
-ANY_TAGS: dict[str, Any] = {"metadata_errors": "replace"} if int(av.__version__.split(".")[0]) < 19 else {}
 
 _MAX_LIMIT = 2**31 - 1  # highest number of pixels that FFmpeg accepts as a limit
 
@@ -43,9 +37,7 @@ def open_container(path: Path, max_pixels: int) -> InputContainer:
     options = {"protocol_whitelist": "file", "format_whitelist": f"{_FORMATS},{_IMAGE_PIPES}" if pipe else _FORMATS}
     file: Any = pipe.open() if pipe else str(path.absolute())  # which is never read as a protocol ("concat:...")
     try:
-        container: InputContainer = av.open(
-            file, container_options=options, options=decoder_options(max_pixels), **ANY_TAGS
-        )
+        container: InputContainer = av.open(file, container_options=options, options=decoder_options(max_pixels))
     except (av.error.FFmpegError, OSError) as error:
         if error.errno == errno.EINVAL and not pipe:  # FFmpeg recognizes the file, but its format is not allowed
             raise InputError(
@@ -58,7 +50,7 @@ def open_container(path: Path, max_pixels: int) -> InputContainer:
         remedy = "send Matroska, as ffmpeg does with -f matroska" if pipe else remedy
         raise InputError(f"{path}: not a video that can be read; {remedy}") from error
     # Otherwise FFmpeg creates missing time stamps, in the order of decoding.
-    container.flags &= ~cast(int, Flags.gen_pts.value)
+    container.flags &= ~Flags.gen_pts.value
     return container
 
 
@@ -70,7 +62,7 @@ def decoder_options(max_pixels: int) -> dict[str, str]:
 
 def has_flag(container: InputContainer, flag: FormatFlags) -> bool:
     """Whether the format of a file has one of FFmpeg's flags."""
-    return bool(container.format.flags & cast(int, flag.value))
+    return bool(container.format.flags & flag.value)
 
 
 def lacks_times(container: InputContainer) -> bool:
@@ -88,7 +80,7 @@ def select_video_stream(container: InputContainer, path: Path) -> VideoStream:
     videos = [s for s in container.streams.video if not s.disposition & Disposition.attached_pic]
     if not videos:
         raise InputError(f"{path}: has no video stream; give a video file")
-    decodable = [s for s in videos if s.codec_context is not None]
+    decodable = [s for s in videos if s.cctx is not None]
     if not decodable:
         codec = next(iter(re.findall(r"Video: (\w+(?: \([^)]*\))*)", describe(container))), "none")
         problem = f"its codec, {codec}, cannot be decoded; convert the video to another first, such as H.264"
@@ -96,7 +88,7 @@ def select_video_stream(container: InputContainer, path: Path) -> VideoStream:
     return select_stream(decodable, container.streams.best("video"))
 
 
-def select_stream(streams: Sequence[_Stream], best: Stream | None) -> _Stream:
+def select_stream[StreamT: Stream](streams: Sequence[StreamT], best: Stream | None) -> StreamT:
     """Select the default stream or, of several, the one that FFmpeg finds best."""
     choice = [stream for stream in streams if stream.disposition & Disposition.default] or streams
     return next((stream for stream in choice if stream is best), choice[0])
@@ -124,6 +116,6 @@ def describe(container: InputContainer) -> str:
     level = av.logging.get_level()
     av.logging.set_level(av.logging.VERBOSE)  # the level decides what the description has
     try:
-        return str(cast(Any, container).dumps_format())  # missing in PyAV's stubs before version 19
+        return container.dumps_format()
     finally:
         av.logging.set_level(level)

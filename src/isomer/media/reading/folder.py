@@ -1,7 +1,5 @@
 """A folder of images as a source of frames."""
 
-from __future__ import annotations
-
 import math
 import re
 from collections import Counter

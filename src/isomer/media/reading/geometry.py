@@ -1,10 +1,8 @@
 """Cropping, rotation and mirroring that a video file asks players to apply."""
 
-from __future__ import annotations
-
 import re
 import struct
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 
 import cv2
 import numpy as np
@@ -18,8 +16,6 @@ from isomer.media.frame import Presentation
 from isomer.media.images.decoded import halve_window
 from isomer.media.images.yuv import Planes
 from isomer.media.reading.demux import describe_stream
-
-_Level = TypeVar("_Level", np.uint8, np.uint16)
 
 
 class Cropping(NamedTuple):
@@ -66,7 +62,7 @@ class FrameGeometry:
         self.keeps_planes = not any(side % 2 for side in cropping)  # else it splits pixels that share their chroma
         self.size = (shown[1], shown[0]) if self.is_transposed else shown
 
-    def apply(self, image: NDArray[_Level]) -> NDArray[_Level]:
+    def apply[Level: (np.uint8, np.uint16)](self, image: NDArray[Level]) -> NDArray[Level]:
         """Return the image [H, W, channels] cropped and upright, contiguous."""
         return np.ascontiguousarray(self._turn(image[self._window]))
 
@@ -79,7 +75,7 @@ class FrameGeometry:
         cropped = luma[self._window], *(plane[halve_window(self._window)] for plane in chroma)
         return [np.ascontiguousarray(self._turn(plane)) for plane in cropped]
 
-    def _turn(self, image: NDArray[_Level]) -> NDArray[_Level]:
+    def _turn[Level: (np.uint8, np.uint16)](self, image: NDArray[Level]) -> NDArray[Level]:
         # OpenCV is several times as fast as a copy of NumPy's views.
         turned = cv2.transpose(image) if self.is_transposed else image
         if self._flip_x or self._flip_y:

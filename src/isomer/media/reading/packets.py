@@ -1,7 +1,5 @@
 """The packets of a video stream, and an index of them that tells where decoding can start."""
 
-from __future__ import annotations
-
 from bisect import bisect_left, bisect_right
 from collections.abc import Iterator
 from contextlib import suppress
@@ -108,10 +106,10 @@ def create_index(
     """Return the index of a video, given its first frame; None if only decoding tells which frames it has."""
     if (pipe := find_pipe(path)) and pipe.is_streaming:
         return None
-    codec = stream.codec_context.codec
+    codec = stream.cctx.codec
     has_fields = first.interlaced_frame and codec.canonical_name in ("h264", "hevc")  # a packet may be half a frame
     # These formats store no presentation times, and FFmpeg's guesses can be in the order of decoding.
-    is_guessed = container.format.name in ("asf", "avi") and stream.codec_context.has_b_frames
+    is_guessed = container.format.name in ("asf", "avi") and stream.cctx.has_b_frames
     if first.pts is None or has_fields or is_guessed or has_flag(container, Flags.no_timestamps):
         return None
     if not codec.intra_only and codec.canonical_name not in _SEEKABLE_CODECS:
@@ -140,7 +138,7 @@ def seek_packets(
 
 def _may_be_empty(stream: VideoStream, packet: Packet[Stream]) -> bool:
     """Whether a packet is of a kind that decodes to no frame."""
-    codec = stream.codec_context.codec.canonical_name
+    codec = stream.cctx.codec.canonical_name
     if codec == "vp8":
         return not memoryview(packet)[0] & 0x10  # show_frame, RFC 6386
     return codec == "mpeg4" and packet.size <= _EMPTY_MPEG4

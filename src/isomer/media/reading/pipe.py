@@ -3,8 +3,6 @@
 A pipe can be read once, but frames and audio have a reader each. So all that arrives goes into a temporary file.
 """
 
-from __future__ import annotations
-
 import os
 import re
 from collections.abc import Iterator

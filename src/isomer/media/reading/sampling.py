@@ -1,7 +1,5 @@
 """The selected frames of a video: an excerpt, every n-th frame, or both."""
 
-from __future__ import annotations
-
 import math
 import warnings
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """Opening a video file or a folder of images."""
 
-from __future__ import annotations
-
 import sys
 from fractions import Fraction
 from pathlib import Path

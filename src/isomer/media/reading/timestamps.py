@@ -1,7 +1,5 @@
 """Times of the frames of a video, computed from time stamps as the ffmpeg program does it."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from fractions import Fraction
 

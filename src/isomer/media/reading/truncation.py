@@ -1,7 +1,5 @@
 """Frame rate and number of frames that a video file states, and detection of truncated files."""
 
-from __future__ import annotations
-
 import os
 from fractions import Fraction
 from pathlib import Path

@@ -1,7 +1,5 @@
 """A video file as a source of frames, decoded by FFmpeg (PyAV)."""
 
-from __future__ import annotations
-
 import os
 import warnings
 from collections.abc import Iterator
@@ -223,7 +221,7 @@ class VideoSource:
         yield from pictures
         # Many packets without a frame hold fields or hidden frames. A few can also be lost behind damage near the end.
         may_be_lost = has_failed or packet_count - frame_count <= _MAX_THREADS
-        if may_be_lost and frame_count < packet_count and stream.thread_type is ThreadType.AUTO:
+        if may_be_lost and frame_count < packet_count and stream.cctx.thread_type is ThreadType.AUTO:
             yield from self._decode_rest(entry, frame_count)
         elif is_gap or delayed is None or truncation.is_truncated():
             yield None
@@ -265,10 +263,10 @@ def _open(
 ) -> Iterator[tuple[InputContainer, VideoStream]]:
     with open_container(path, max_pixels) as container:
         stream = select_video_stream(container, path)
-        stream.thread_type = threads
-        if stream.codec_context.width * stream.codec_context.height > LARGE_FRAME:  # a thread takes 25 MB at 4K
-            stream.codec_context.thread_count = min(os.cpu_count() or 1, 4)
-        stream.codec_context.options = decoder_options(max_pixels)
+        stream.cctx.thread_type = threads
+        if stream.cctx.width * stream.cctx.height > LARGE_FRAME:  # a thread takes 25 MB at 4K
+            stream.cctx.thread_count = min(os.cpu_count() or 1, 4)
+        stream.cctx.options = {**decoder_options(max_pixels)}
         yield container, stream
 
 
@@ -280,10 +278,10 @@ def _from_entry(pictures: list[VideoFrame], entry: EntryPoint | None) -> list[Vi
 def _create_decoder(stream: VideoStream) -> VideoCodecContext:
     """Return the decoder of the stream, or another one if that ignores the alpha channel."""
     has_alpha = any(key.lower() == "alpha_mode" and tag == "1" for key, tag in stream.metadata.items())
-    name = _ALPHA_DECODERS.get(stream.codec_context.name) if has_alpha else None
+    name = _ALPHA_DECODERS.get(stream.cctx.name) if has_alpha else None
     if name is None:
-        return stream.codec_context
+        return stream.cctx
     decoder = CodecContext.create(name, "r")
     assert isinstance(decoder, VideoCodecContext)
-    decoder.options = stream.codec_context.options
+    decoder.options = stream.cctx.options
     return decoder

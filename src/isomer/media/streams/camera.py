@@ -1,7 +1,5 @@
 """A camera as a source of frames, read by OpenCV."""
 
-from __future__ import annotations
-
 import sys
 from collections.abc import Iterator
 from fractions import Fraction

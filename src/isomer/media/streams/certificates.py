@@ -4,22 +4,17 @@ Python makes all such connections. FFmpeg verifies no segment of a playlist, can
 other root certificates in each of its builds.
 """
 
-from __future__ import annotations
-
 import os
 import re
 import ssl
 from collections.abc import Callable
 from contextlib import suppress
 from pathlib import Path
-from typing import Any, NoReturn, TypeVar
+from typing import Any, NoReturn
 
 from isomer.system.connections import InsecureConnectionError, create_tls_context, find_cause
 
-_T = TypeVar("_T")
-
 _PEM = re.compile(r"-----BEGIN CERTIFICATE-----[A-Za-z0-9+/=\s]+-----END CERTIFICATE-----")
-_LEGACY_SERVER_CONNECT = 4  # an option of OpenSSL, which `ssl` names from Python 3.12 on
 
 
 class CertificatePolicy:
@@ -31,10 +26,10 @@ class CertificatePolicy:
         self._pinning.check_hostname = False
         self._pinning.verify_mode = ssl.CERT_NONE
         self._pinning.minimum_version = ssl.TLSVersion.MINIMUM_SUPPORTED  # cameras stay in use for many years
-        self._pinning.options |= _LEGACY_SERVER_CONNECT
+        self._pinning.options |= ssl.OP_LEGACY_SERVER_CONNECT
         self._pinning.set_ciphers("DEFAULT:@SECLEVEL=0")
 
-    def connect(self, host: str, port: int, attempt: Callable[[ssl.SSLContext], _T]) -> _T:
+    def connect[T](self, host: str, port: int, attempt: Callable[[ssl.SSLContext], T]) -> T:
         """Return the result of a function that connects to a host with the given context.
 
         Raises:

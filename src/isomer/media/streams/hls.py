@@ -1,7 +1,5 @@
 """Playlists of HTTP Live Streaming (RFC 8216): the choice of a rendition, and addresses."""
 
-from __future__ import annotations
-
 import re
 from urllib.parse import urljoin
 

@@ -1,7 +1,5 @@
 """Cameras, network streams and files in real time: frames that are not processed in time are dropped."""
 
-from __future__ import annotations
-
 import math
 import time
 from collections.abc import Iterator

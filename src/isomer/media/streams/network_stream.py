@@ -1,7 +1,5 @@
 """A stream or a file at a URL as a source of frames, read by FFmpeg (PyAV). No name or message has its credentials."""
 
-from __future__ import annotations
-
 import logging
 import os
 import time
@@ -20,7 +18,7 @@ from av.container import InputContainer
 from isomer.errors import InputError
 from isomer.media.frame import Frame
 from isomer.media.images.color import RGBConverter
-from isomer.media.reading.demux import ANY_TAGS, decoder_options, fraction, lacks_times, select_video_stream
+from isomer.media.reading.demux import decoder_options, fraction, lacks_times, select_video_stream
 from isomer.media.reading.geometry import Cropping, FrameGeometry
 from isomer.media.reading.timestamps import FrameTimestamps
 from isomer.media.reading.truncation import TruncationCheck, mean_rate
@@ -99,7 +97,7 @@ class NetworkStream:
         if self._file and self._file.failure:
             raise InputError(f"{self._name}: the download broke off; check the network, or save the file first")
 
-    def _connect(self) -> Generator[tuple[VideoFrame, float], None, None]:
+    def _connect(self) -> Generator[tuple[VideoFrame, float]]:
         """Yield the pictures of one connection with their times; errors end it, because their messages have the URL."""
         with suppress(av.error.FFmpegError, OSError, IndexError), ExitStack() as stack:
             if not (opened := self._open(stack)):
@@ -118,7 +116,7 @@ class NetworkStream:
                 if packet.size:
                     truncation.add(packet)
                 with suppress(av.error.InvalidDataError):  # a lost packet costs some frames, not the connection
-                    for picture in stream.codec_context.decode(packet):
+                    for picture in stream.cctx.decode(packet):
                         yield picture, timestamps.read(picture)[0]
             if self._has_end and stream.duration and truncation.ends_early():
                 self._check_download()
@@ -126,7 +124,7 @@ class NetworkStream:
 
     def _open(self, stack: ExitStack) -> tuple[InputContainer, int] | None:
         """Return the container and its length in bytes, which is at most 0 for a stream; None if there is none."""
-        common: dict[str, Any] = {"options": decoder_options(self._max_pixels), "timeout": _TIMEOUT, **ANY_TAGS}
+        common: dict[str, Any] = {"options": decoder_options(self._max_pixels), "timeout": _TIMEOUT}
         self._client = stack.enter_context(closing(WebClient(_TIMEOUT, self._note_loss)))
         try:
             is_web = self._scheme in ("http", "https")
@@ -134,7 +132,9 @@ class NetworkStream:
             source: Any
             if self._file:
                 source = stack.enter_context(closing(self._file))
-                settings = {"protocol_whitelist": _WEB_PROTOCOLS, "http_persistent": "0"}  # FFmpeg has no connection
+                settings = {"protocol_whitelist": _WEB_PROTOCOLS}
+                if self._file.format == "hls":
+                    settings["http_persistent"] = "0"  # FFmpeg has no connection
                 common |= {"format": self._file.format, "io_open": self._client.open_part}
             else:
                 source, settings = self._prepare_for_ffmpeg(stack)
@@ -154,7 +154,8 @@ class NetworkStream:
             settings["rtsp_transport"] = "tcp"  # UDP would go past the relay
         elif self._scheme == "rtsp":
             settings["rtsp_flags"] = "prefer_tcp"  # UDP loses packets
-        if os.environ.get("http_proxy") and is_local(urlsplit(url).hostname or ""):
+        uses_http = urlsplit(url).scheme in ("http", "rtmpt", "rtmpte", "mmsh")  # PyAV warns of unused options
+        if uses_http and os.environ.get("http_proxy") and is_local(urlsplit(url).hostname or ""):
             settings["http_proxy"] = ""  # FFmpeg reads that variable, in lower case
         return url, settings
 

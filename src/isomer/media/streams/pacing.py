@@ -1,7 +1,5 @@
 """The pace of live sources: a recording plays in real time, and a camera skips the frames that have piled up."""
 
-from __future__ import annotations
-
 import math
 import time
 from contextlib import suppress

@@ -3,8 +3,6 @@
 `certificates` says why. A check of the host before FFmpeg connects would not do, because another may answer then.
 """
 
-from __future__ import annotations
-
 import select
 import socket
 import ssl

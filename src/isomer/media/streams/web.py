@@ -1,7 +1,5 @@
 """Files and streams over HTTP and HTTPS, as file objects for FFmpeg; `certificates` says why Python fetches them."""
 
-from __future__ import annotations
-
 import io
 import os
 import re

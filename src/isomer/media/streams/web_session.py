@@ -4,8 +4,6 @@ That client sends a password before it is asked for it, reads one challenge only
 too, and logs whole addresses, whose queries may have keys.
 """
 
-from __future__ import annotations
-
 import ipaddress
 import re
 import socket
@@ -107,7 +105,7 @@ def is_local(host: str) -> bool:
     """Return whether a name or an IP address is in a private network; a name that does not resolve is not."""
     try:
         return not any(ipaddress.ip_address(address[0]).is_global for *_, address in socket.getaddrinfo(host, None))
-    except (OSError, ValueError):
+    except OSError, ValueError:
         return False
 
 

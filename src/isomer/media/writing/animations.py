@@ -3,8 +3,6 @@
 FFmpeg encodes each frame as it comes. Pillow would hold all of them in memory, 2 MB each for a sticker.
 """
 
-from __future__ import annotations
-
 import struct
 from collections.abc import Callable
 from contextlib import suppress
@@ -98,7 +96,7 @@ class GIFWriter(_AnimationWriter):
 
     def _add_stream(self) -> VideoStream:
         stream = super()._add_stream()
-        stream.pix_fmt = "pal8"
+        stream.cctx.pix_fmt = "pal8"
         self._graph = Graph()
         source_node = self._graph.add_buffer(
             width=self._size[0],

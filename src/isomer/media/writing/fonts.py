@@ -155,7 +155,7 @@ def _read_file(path: Path) -> tuple[FontFace, ...]:
     try:
         status = path.stat()
         return _read_faces(path, status.st_size, status.st_mtime_ns)
-    except (OSError, ValueError, struct.error, hb.HarfBuzzError):
+    except OSError, ValueError, struct.error, hb.HarfBuzzError:
         return ()
 
 

@@ -1,20 +1,15 @@
 """The output format of a run whose options name none."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from pathlib import Path
-from typing import TypeVar
 
 from isomer.errors import InputError
 from isomer.media.writing.formats import OUTPUT_FORMATS
 from isomer.options import VideoOptions
 from isomer.options.option_group import is_given
 
-_Options = TypeVar("_Options", bound=VideoOptions)
 
-
-def choose_formats(options: _Options, output: str | Path | None) -> _Options:
+def choose_formats[Options: VideoOptions](options: Options, output: str | Path | None) -> Options:
     """Return options with formats: if none is given, one with the suffix of the output that shows the given layers.
 
     Raises:

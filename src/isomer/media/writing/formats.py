@@ -1,7 +1,5 @@
 """The output formats, and how the outputs of a run are opened."""
 
-from __future__ import annotations
-
 import os
 import re
 import warnings

@@ -1,7 +1,5 @@
 """Base class of all writers, for videos, image folders and annotation files."""
 
-from __future__ import annotations
-
 import re
 from abc import ABC, abstractmethod
 from collections.abc import Callable, Iterator

@@ -1,7 +1,5 @@
 """Write a stream of segmented frames."""
 
-from __future__ import annotations
-
 import math
 import warnings
 from collections.abc import Collection, Generator, Iterable, Sequence
@@ -39,7 +37,7 @@ def list_frames_to_check(writers: Iterable[OutputWriter]) -> tuple[int, ...] | N
 def write_all(
     outputs: Iterable[tuple[OutputFormat, Path]],
     source: Source,
-    frames: Generator[SegmentedFrame, None, None],
+    frames: Generator[SegmentedFrame],
     options: RenderOptions,
     images: Iterable[Frame],
 ) -> FrameCount:
@@ -77,7 +75,7 @@ def _plan_writing(source: Source, output_count: int, options: RenderOptions) -> 
         job.plan(FITTING, 2, min(source.count or count, count))  # two encodings of that many frames
 
 
-def _count_first_pass(frames: Generator[SegmentedFrame, None, None]) -> Generator[SegmentedFrame, None, None]:
+def _count_first_pass(frames: Generator[SegmentedFrame]) -> Generator[SegmentedFrame]:
     with closing(frames):
         yield from count_items(REFINING, frames)
 
@@ -93,7 +91,7 @@ def _try_outputs(outputs: Sequence[tuple[OutputFormat, Path]], source: Source, o
                 raise GeneratorExit  # after which no output appears
 
 
-def write_frames(frames: Generator[SegmentedFrame, None, None], writers: Collection[OutputWriter]) -> int:
+def write_frames(frames: Generator[SegmentedFrame], writers: Collection[OutputWriter]) -> int:
     """Write every frame to every writer, close the stream and return the number of frames."""
     count = 0
     with closing(frames):
@@ -107,7 +105,7 @@ def write_frames(frames: Generator[SegmentedFrame, None, None], writers: Collect
 
 def warn_if_empty(
     frames: Iterable[SegmentedFrame], threshold: float, name: str = "video", lowest: float = 0.0
-) -> Generator[SegmentedFrame, None, None]:
+) -> Generator[SegmentedFrame]:
     """Yield the frames, then warn about `name` if all masks are empty.
 
     The message recommends no threshold below `lowest`, because a network is never certain that there is no object.

@@ -1,7 +1,5 @@
 """Writers of one image per frame, in a folder or a zip."""
 
-from __future__ import annotations
-
 import warnings
 import zipfile
 from collections.abc import Callable

@@ -1,7 +1,5 @@
 """Stickers for messengers: the best quality whose file is small enough."""
 
-from __future__ import annotations
-
 import io
 import math
 import struct
@@ -193,9 +191,9 @@ def _encode_vp9(images: _Images, fps: Fraction, crf: int, deadline: str = "good"
     with av.open(file, "w", "webm", container_options={"fflags": "+bitexact"}) as container:
         stream = container.add_stream("libvpx-vp9", rate=fps, options=options)
         assert isinstance(stream, av.VideoStream)
-        stream.height, stream.width = images[0]().shape[:2]
-        stream.pix_fmt = "yuva420p"
-        context = stream.codec_context
+        stream.cctx.height, stream.cctx.width = images[0]().shape[:2]
+        stream.cctx.pix_fmt = "yuva420p"
+        context = stream.cctx
         context.color_primaries, context.color_trc, context.colorspace = ColorSpace()
         context.color_range, context.time_base, context.thread_count = ColorRange.MPEG, Fraction(1, 1000), 1
         context.flags |= Flags.frame_duration

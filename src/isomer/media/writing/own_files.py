@@ -1,7 +1,5 @@
 """Telling Isomer's outputs from other files, which no run replaces unless the user asks for it."""
 
-from __future__ import annotations
-
 import os
 import re
 import struct
@@ -80,7 +78,7 @@ def _is_own_video(path: Path) -> bool:
             return False
         stream = select_video_stream(container, path)
         # Messengers strip these tags from H.264, but x264 lists its settings in the first frame.
-        return stream.codec_context.name != "h264" or b" mbtree=0" in bytes(next(container.demux(stream)))
+        return stream.cctx.name != "h264" or b" mbtree=0" in bytes(next(container.demux(stream)))
 
 
 def find_other_file(path: Path) -> Path | None:

@@ -1,7 +1,5 @@
 """Outputs to standard output, a named pipe or a device, which must be written to and never replaced."""
 
-from __future__ import annotations
-
 import errno
 import shutil
 import stat
@@ -26,7 +24,7 @@ def is_output_pipe(path: str | Path) -> bool:
     """Return whether a path is standard output, a named pipe or a device such as /dev/null."""
     try:
         return is_standard_output(path) or stat.S_IFMT(Path(path).stat().st_mode) in (stat.S_IFIFO, stat.S_IFCHR)
-    except (OSError, ValueError):
+    except OSError, ValueError:
         return False
 
 

@@ -1,7 +1,5 @@
 """Place a title by the whole video: the outputs that show it wait until the object is known in all frames."""
 
-from __future__ import annotations
-
 import warnings
 from collections.abc import Callable, Generator, Iterable, Sequence
 from contextlib import closing
@@ -82,11 +80,11 @@ def _find_step(count: int) -> int:
 
 
 def hold_back(
-    frames: Generator[SegmentedFrame, None, None],
+    frames: Generator[SegmentedFrame],
     images: Iterable[Frame] | None,
     options: RenderOptions,
     others: Sequence[OutputWriter],
-) -> Generator[SegmentedFrame, None, None]:
+) -> Generator[SegmentedFrame]:
     """Read all frames and place the title, then yield the frames with their alpha alone.
 
     Args:
@@ -116,7 +114,7 @@ def hold_back(
             if image.index in held:
                 read_alpha, fields = held.pop(image.index)
                 alpha = SoftAlpha(read_alpha())
-                yield SegmentedFrame(**vars(image) | fields | {"probability": alpha, "alpha": alpha})
+                yield SegmentedFrame(**dict[str, Any](vars(image) | fields, probability=alpha, alpha=alpha))
             if not held:
                 return
         if held:

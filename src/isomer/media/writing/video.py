@@ -1,7 +1,5 @@
 """Videos, encoded by FFmpeg (PyAV)."""
 
-from __future__ import annotations
-
 import math
 import warnings
 from collections.abc import Callable
@@ -142,7 +140,7 @@ class VideoWriter(FrameWriter):
         suffix = self._suffix = self._choose_suffix()
         options = _MUXER_OPTIONS | self._encoding.muxer_options
         if suffix not in (".mp4", ".mov"):
-            del options["movflags"]  # PyAV 19 warns of options that a file format does not have
+            del options["movflags"]  # PyAV warns of options that a file format does not have
         self._pipe = None
         if is_output_pipe(self.path) and suffix in _STREAMING_OPTIONS:
             self._pipe = OutputPipe(self.path, resources)
@@ -164,7 +162,7 @@ class VideoWriter(FrameWriter):
         try:
             self._container.start_encoding()
         except (av.error.ExternalError, av.error.ArgumentError) as error:
-            size = f"{self._stream.width}x{self._stream.height}"
+            size = f"{self._stream.cctx.width}x{self._stream.cctx.height}"
             raise InputError(
                 f"{self.path}: {self._encoding.codec} cannot encode frames of {size}; choose another output"
             ) from error
@@ -191,19 +189,19 @@ class VideoWriter(FrameWriter):
         if field_order is None:
             return None
         codec = self._encoding.codec
-        has_fields = codec == "prores_ks" or (codec == "libx264" and not stream.height % 4)
+        has_fields = codec == "prores_ks" or (codec == "libx264" and not stream.cctx.height % 4)
         if not has_fields:
             remedy = "deinterlace the video first, or use the format prores"
             warnings.warn(f"{self.path.name}: not marked as interlaced like the video; {remedy}", stacklevel=2)
             return None
-        context = stream.codec_context
+        context = stream.cctx
         context.flags |= Flags.interlaced_dct
         context.options = {**context.options, "field_order": "tb" if field_order == "tff" else "bt"}
         if "x264-params" in context.options:  # it does not take the order from the first frame
-            context.options["x264-params"] += f":{field_order}=1"
+            context.options["x264-params"] = f"{context.options['x264-params']}:{field_order}=1"
         graph = Graph()  # PyAV has no other way to set these flags of a frame
         source = graph.add_buffer(
-            width=stream.width, height=stream.height, format=stream.format, time_base=self._time_base
+            width=stream.cctx.width, height=stream.cctx.height, format=stream.cctx.format, time_base=self._time_base
         )
         graph.link_nodes(source, graph.add("setfield", field_order), graph.add("buffersink")).configure()
         return graph
@@ -249,7 +247,7 @@ class VideoWriter(FrameWriter):
     def _convert(self, image: Pixels) -> VideoFrame:
         """Convert an image, gray [H, W], RGB [H, W, 3] or RGBA [H, W, 4], to the encoder's size and pixel format."""
         image = _resize(image, self._size)
-        bottom, right = self._stream.height - image.shape[0], self._stream.width - image.shape[1]
+        bottom, right = self._stream.cctx.height - image.shape[0], self._stream.cctx.width - image.shape[1]
         if bottom or right:
             border = ((0, bottom), (0, right), (0, 0))[: image.ndim]
             image = np.pad(image, border, mode="edge")
@@ -258,7 +256,7 @@ class VideoWriter(FrameWriter):
             return to_video_frame(to_planes(np.asarray(image, np.uint8)))
         formats = _FORMATS16 if image.dtype == np.uint16 else _FORMATS
         rgb = VideoFrame.from_ndarray(image, formats[image.shape[2:]])
-        rgb.colorspace = self._color_space.matrix  # of the result; PyAV 17 has no other way to state BT.2020
+        rgb.colorspace = self._color_space.matrix  # of the result
         video_frame = self._reformatter.reformat(
             rgb,
             format=self._encoding.pixel_format,
@@ -299,9 +297,9 @@ class VideoWriter(FrameWriter):
                 "another output"
             ) from error
         assert isinstance(stream, VideoStream)
-        stream.width, stream.height = width, height
-        stream.pix_fmt = encoding.pixel_format
-        context = stream.codec_context
+        stream.cctx.width, stream.cctx.height = width, height
+        stream.cctx.pix_fmt = encoding.pixel_format
+        context = stream.cctx
         context.time_base = self._time_base
         context.sample_aspect_ratio = pixel_aspect(self._source) if encoding.stores_pixel_aspect else Fraction(1)
         # Several threads share one HD frame: each frame that is being encoded takes 20 MB at 1080p.

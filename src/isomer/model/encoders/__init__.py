@@ -1,7 +1,5 @@
 """Image encoders by name: four maps at strides 4, 8, 16 and 32."""
 
-from __future__ import annotations
-
 from isomer.model.encoders.encoder import Encoder
 from isomer.model.encoders.inverted import EfficientNetLite0, EfficientNetLite2, MobileNetV2
 from isomer.model.encoders.mit import MiTB0

@@ -1,7 +1,5 @@
 """DINOv2 with a small Vision Transformer (Oquab et al., TMLR 2024), and its weights from the package."""
 
-from __future__ import annotations
-
 from functools import cache
 
 import numpy as np
@@ -44,8 +42,8 @@ class TransformerBlock(nn.Module):
         query, key, value = heads.permute(2, 0, 3, 1, 4)
         attended = F.scaled_dot_product_attention(query, key, value).transpose(1, 2).reshape(batch, count, width)
         tokens = tokens + self.projection(attended)
-        hidden: Tensor = self.hidden(self.norm2(tokens))
-        return tokens + hidden
+        output: Tensor = tokens + self.hidden(self.norm2(tokens))
+        return output
 
 
 class DINOv2Small(nn.Module):
@@ -89,7 +87,7 @@ def bicubic_weights(size: int, known: int = TRAINED_GRID) -> Tensor:
 
     `F.interpolate` computes the same, but OpenVINO needs seven seconds to compile it.
     """
-    sources = (torch.arange(size) + 0.5) * (known / size) - 0.5
+    sources = (torch.arange(size) + 0.5) * known / size - 0.5  # OpenVINO cannot convert a quotient of two sizes
     distance = (sources[:, None] - torch.arange(-2, known + 2)).abs()
     near = (1.25 * distance - 2.25) * distance**2 + 1
     far = ((-0.75 * distance + 3.75) * distance - 6) * distance + 3

@@ -1,7 +1,5 @@
 """Base class of the image encoders."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import ClassVar
 

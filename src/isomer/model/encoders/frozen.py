@@ -1,7 +1,5 @@
 """The encoders of `isomer_dinov2`: frozen DINOv2 for the high stages of the frame, a few convolutions for the rest."""
 
-from __future__ import annotations
-
 import torch
 import torch.nn.functional as F
 from torch import Tensor, nn

@@ -4,8 +4,6 @@ MobileNetV2 is that of Sandler et al., CVPR 2018. EfficientNet-Lite is that of T
 without squeeze-and-excitation.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import ClassVar, NamedTuple
 

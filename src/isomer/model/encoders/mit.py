@@ -4,8 +4,6 @@ Xie et al., SegFormer: Simple and Efficient Design for Semantic Segmentation wit
 arXiv:2105.15203. Tensor names are those of the published ImageNet checkpoint (`mit_b0.pth`).
 """
 
-from __future__ import annotations
-
 import math
 
 import torch.nn.functional as F

@@ -6,8 +6,6 @@ network, the outputs of the stages have no norm. As in the version for dense pre
 windows, even if one window covers the map.
 """
 
-from __future__ import annotations
-
 import re
 from collections import OrderedDict
 from collections.abc import Mapping

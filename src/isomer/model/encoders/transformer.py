@@ -1,7 +1,5 @@
 """Parts of the Transformer encoders: patches and stochastic depth."""
 
-from __future__ import annotations
-
 import torch
 from torch import Tensor, nn
 

@@ -1,7 +1,5 @@
 """Choose the detected objects that a user's options need. It reads no pixels."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from enum import Enum, auto
 from typing import NamedTuple

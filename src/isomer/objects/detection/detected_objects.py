@@ -1,7 +1,5 @@
 """The objects that the detector has found in the sampled frames of a shot, with the evidence for each."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Sequence
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """The detector's sightings in some frames of a shot."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator
 
 import cv2

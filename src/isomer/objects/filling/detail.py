@@ -1,7 +1,5 @@
 """Add limbs, gaps and exact outlines to probability maps: a small network reads a close-up of each object."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from typing import Any
 

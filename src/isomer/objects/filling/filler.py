@@ -4,8 +4,6 @@ That is the optical flow or, where it loses the objects, SAM 2 on a small close-
 no other interval, so several can be filled side by side, with the same result on any number of cores.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from functools import partial
 from itertools import pairwise

@@ -1,7 +1,5 @@
 """Where the detail network counts in filled frames, with and without the tracker: only where their maps are weak."""
 
-from __future__ import annotations
-
 import cv2
 import numpy as np
 

@@ -1,7 +1,5 @@
 """Track objects from frame to frame along the optical flow."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from itertools import count
 

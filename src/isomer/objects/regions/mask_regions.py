@@ -1,7 +1,5 @@
 """Connected regions of a mask."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 import cv2

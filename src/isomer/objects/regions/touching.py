@@ -1,7 +1,5 @@
 """Divide a region between objects that touch."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 
 import cv2

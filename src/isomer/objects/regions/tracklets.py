@@ -16,15 +16,13 @@ objects do not. (Greedy edge contraction, as in Keuper et al., "Efficient decomp
 lifted multicuts", ICCV 2015, with new scores in place of sums.)
 """
 
-from __future__ import annotations
-
 from array import array
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import reduce
 from itertools import chain, groupby
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 
 import cv2
 import numpy as np
@@ -51,7 +49,6 @@ _MAX_COMPARED = 600  # the largest tracklets are compared with each other, the r
 # box of a group has the minimum of each.
 _SUM_COLUMNS, _COLUMNS = 3, 7
 
-_T = TypeVar("_T")
 _Gaps = tuple["array[int]", "array[float]"]  # frames in which two tracklets are visible, and pixels between them
 
 
@@ -218,7 +215,7 @@ class _Group:
         return np.asarray(np.stack(sums, axis=1) / area[:, None], np.float32)
 
 
-def merge_greedily(items: Sequence[_T], score: Callable[[_T, _T], float], merge: Callable[[_T, _T], _T]) -> list[_T]:
+def merge_greedily[T](items: Sequence[T], score: Callable[[T, T], float], merge: Callable[[T, T], T]) -> list[T]:
     """Merge the two items with the highest score until no score is above 0."""
     remaining = dict(enumerate(items))
     scores = np.full((len(items), len(items)), -np.inf)

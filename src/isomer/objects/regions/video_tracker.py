@@ -4,8 +4,6 @@ Which tracklets are the same object is decided after the last frame. So the labe
 at a small size. `Identities` recognizes the objects that return, also after a cut, as it does for the tracker.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import replace
 from itertools import groupby, islice

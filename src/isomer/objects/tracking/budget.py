@@ -1,7 +1,5 @@
 """The time for more key frames than every shot gets. Without a bound, fast videos would take many times as long."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from functools import partial
 

@@ -1,7 +1,5 @@
 """SAM 2 on the part of a frame around an object, so that small objects get as many pixels as large ones."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import NamedTuple
 

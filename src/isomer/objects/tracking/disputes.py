@@ -4,18 +4,15 @@ What the object lacks becomes a *thing* with a track of its own, because SAM 2 s
 golfer. What it has in excess is trimmed. Here the votes only give points: alone, they are too coarse for a mask.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from functools import cached_property
 from statistics import median
 
-import cv2
 import numpy as np
 from numpy.typing import NDArray
 
-from isomer.masks import Logits, Mask, Probability, iou, touched_regions
+from isomer.masks import Logits, Mask, Probability, iou, label_mask, touched_regions
 from isomer.objects.color_histogram import compare_colors, quantize_colors
 from isomer.objects.geometry import box_around, contact, coverage, distance_to, spread_points
 from isomer.objects.rules import TRACKING
@@ -159,7 +156,7 @@ class Dispute:
         else:
             disputed, is_clear, agreed = mask & (vote < _LINKED), vote < _DENIED, vote > 0.5
         seam = measure_seam(mask)
-        _, cores = cv2.connectedComponents((disputed & (distance_to(agreed) > seam)).view(np.uint8))
+        _, cores = label_mask(disputed & (distance_to(agreed) > seam))
         areas = np.bincount(cores[is_clear & (cores > 0)])
         for number in np.argsort(-areas, kind="stable")[: TRACKING.max_things]:
             if areas[number] > _MIN_AREA * np.count_nonzero(mask):

@@ -1,7 +1,5 @@
 """What speaks for an object in the key frames that wait, and the one decision whether it begins, stays or ends."""
 
-from __future__ import annotations
-
 import math
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass

@@ -4,8 +4,6 @@ Each object gets a *twin*, which SAM 2 follows in shorter steps. Twins choose no
 objects, and are set back to them wherever the two clearly differ, so they cannot drift to something else.
 """
 
-from __future__ import annotations
-
 from itertools import pairwise
 
 from isomer.flow.frame_window import FrameWindow

@@ -1,7 +1,5 @@
 """Gaps: how far the masks of two frames disagree when the flow carries both to their middle."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from itertools import pairwise
 from math import inf

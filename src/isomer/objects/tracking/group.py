@@ -3,8 +3,6 @@
 A thing is what an object holds, wears or rides. It has a track of its own, with that object as its `holder`.
 """
 
-from __future__ import annotations
-
 from abc import ABC, abstractmethod
 from collections.abc import Callable, Mapping, Sequence
 from itertools import pairwise

@@ -3,8 +3,6 @@
 Otherwise a part appears only when SAM 2 has made up its mind, although it was there all along.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from itertools import pairwise, takewhile
 

@@ -3,8 +3,6 @@
 If that is only likely, it gets a new ID with a note. Keeping follows such notes, and hiding does not trust them.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Sequence
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """Which frames of a shot become the tracker's regular key frames: few where the flow carries the masks well."""
 
-from __future__ import annotations
-
 import numpy as np
 
 from isomer.flow.key_frames import CALM_DISTANCE, MAX_KEY_DISTANCE

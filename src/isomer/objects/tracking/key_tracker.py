@@ -1,7 +1,5 @@
 """SAM 2 carries objects from one key frame to the next, all with one run of its encoder."""
 
-from __future__ import annotations
-
 from collections import OrderedDict
 from collections.abc import Callable, Sequence
 from functools import cached_property

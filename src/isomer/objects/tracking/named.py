@@ -1,7 +1,5 @@
 """Track the detected objects: each begins where it is sighted, unless a tracked object has its box already."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Sequence
 from typing import NamedTuple

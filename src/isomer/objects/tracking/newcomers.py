@@ -1,7 +1,5 @@
 """Candidates for objects: where the votes show something that no object explains."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import NamedTuple
 

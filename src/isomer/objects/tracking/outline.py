@@ -1,13 +1,10 @@
 """The first outline of the objects that a map or a box shows: one whole object at a time, as a click finds it."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
-import cv2
 import numpy as np
 
-from isomer.masks import Logits, Mask, Probability, iou
+from isomer.masks import Logits, Mask, Probability, iou, label_mask
 from isomer.objects.geometry import (
     Box,
     Point,
@@ -74,7 +71,7 @@ def close_doubtful_holes(logits: Logits) -> Logits:
 
     The memory of an outline counts as certain, so each hole in it would be found again in every frame.
     """
-    _, holes = cv2.connectedComponents((logits <= 0).view(np.uint8), connectivity=4)
+    _, holes = label_mask(logits <= 0, connectivity=4)
     is_doubtful = np.bincount(holes.ravel(), logits.ravel() + _UNDECIDED) > 0
     return np.where(is_doubtful[holes] & (holes > 0), np.float32(_UNDECIDED), logits)
 
@@ -84,7 +81,7 @@ def drop_doubted_pieces(logits: Logits, vote: Probability) -> Logits:
 
     A speck of the scenery would be sought for the whole shot, and would come and go.
     """
-    count, pieces = cv2.connectedComponents((logits > 0).view(np.uint8))
+    count, pieces = label_mask(logits > 0)
     if count <= 2:
         return logits
     areas = np.bincount(pieces.ravel()).clip(1)

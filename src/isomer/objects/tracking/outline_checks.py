@@ -1,7 +1,5 @@
 """Check the outlines of a group against its votes: add what an object holds, and trim what it has in excess."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 import numpy as np

@@ -1,7 +1,5 @@
 """The one object that a prompt shows. No votes check it, so snapshots keep SAM 2 from taking scenery for it."""
 
-from __future__ import annotations
-
 from abc import ABC, abstractmethod
 
 import numpy as np

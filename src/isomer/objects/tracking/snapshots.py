@@ -3,8 +3,6 @@
 A find is scenery if an earlier frame shows the same pixels at a place where the object was not.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """The record of one tracked object: its logits and SAM 2's memories, in the key frames that wait."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field
 

@@ -8,8 +8,6 @@
 4. The oldest interval between two key frames is finished and handed on.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from functools import cache, partial
 from itertools import pairwise

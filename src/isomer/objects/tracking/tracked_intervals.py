@@ -1,7 +1,5 @@
 """The intervals that the tracker has finished, and the maps of their frames. Several are filled at once."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from itertools import pairwise
 from typing import NamedTuple

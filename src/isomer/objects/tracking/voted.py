@@ -1,7 +1,5 @@
 """Votes choose the objects of a shot: outline candidates, track them through the waiting frames, let `decide` judge."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from itertools import compress
 from statistics import fmean

@@ -1,7 +1,5 @@
 """The votes of a proposer: its maps in some of the key frames that wait. They choose objects and correct them."""
 
-from __future__ import annotations
-
 from bisect import insort
 from collections.abc import Callable
 from itertools import pairwise

@@ -1,7 +1,5 @@
 """The key frames that wait, as one group of objects sees them."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 
 from isomer.masks import Mask, Probability, touched_regions

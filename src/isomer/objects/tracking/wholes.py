@@ -3,8 +3,6 @@
 From one point SAM 2 mostly proposes parts. So it also gets other points and a box, and one score ranks all its masks.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 

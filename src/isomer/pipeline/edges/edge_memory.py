@@ -5,8 +5,6 @@ stays calm. Elsewhere the last alpha is carried along the flow. It is only an in
 the network, it would drift away from the picture within a few frames.
 """
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 import cv2

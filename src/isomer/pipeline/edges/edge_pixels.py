@@ -4,8 +4,6 @@ Only the blocks with soft pixels are computed, so the time grows with the length
 size of the frame.
 """
 
-from __future__ import annotations
-
 from functools import lru_cache
 from typing import Any, NamedTuple
 

@@ -4,8 +4,6 @@ It runs on a grid of a few pixels per cell, and in loose hair once more on a fin
 pixels, and `edge_memory` has what is kept from frame to frame.
 """
 
-from __future__ import annotations
-
 import math
 from collections.abc import Callable, Iterator, Sequence
 from functools import cache, cached_property
@@ -203,7 +201,7 @@ class EdgeRefiner:
             outputs = self._network(batch)[0][: len(some)]
             if carried:
                 outputs[:, 0] = carried.slow_patches(some, outputs[:, 0])
-            yield from map(Tile, [windows[n] for n in some], batch["tiles"], outputs * TILE_WEIGHTS)
+            yield from map(Tile, [windows[n] for n in some], batch["tiles"], outputs * TILE_WEIGHTS, strict=False)
 
 
 def _cut_out(values: Image, frame: Frame, window: Window) -> Image:
@@ -278,7 +276,7 @@ def _keep_drawn_outlines(alpha: Image, values: Image, cell: int) -> Image:
     is_drawn &= cv2.dilate(bodies, _NEIGHBORS) > 127
     length = np.count_nonzero(is_drawn)
     if not length or length < _MIN_DRAWN * np.count_nonzero(find_outline(values > 127)):
-        return alpha
+        return np.asarray(alpha, np.uint8)
     distances = cv2.distanceTransform(1 - is_drawn, cv2.DIST_C, 3) * (len(alpha) / len(values))
     is_near = cv2.resize(
         (distances < TILE // 2 * cell).view(np.uint8), alpha.shape[::-1], interpolation=cv2.INTER_NEAREST

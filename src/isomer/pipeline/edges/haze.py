@@ -4,8 +4,6 @@ Through hair, fur and motion blur one sees the background, so their alpha follow
 flow was only unsure, it does not.
 """
 
-from __future__ import annotations
-
 import cv2
 import numpy as np
 from numpy.typing import NDArray

@@ -5,8 +5,6 @@ many places. That is why it runs on the automatic map, and once more for each pa
 the sign of the patch and lies near it counts.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from functools import cache
 

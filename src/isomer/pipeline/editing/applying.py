@@ -1,7 +1,5 @@
 """Find the targets of a correction, and change its own frame."""
 
-from __future__ import annotations
-
 import warnings
 from collections.abc import Iterator
 

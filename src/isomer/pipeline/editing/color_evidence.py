@@ -1,7 +1,5 @@
 """Colors as a second witness beside SAM 2, whose small masks are unsure at the outline of a flaw."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 import cv2

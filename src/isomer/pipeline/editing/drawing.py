@@ -1,7 +1,5 @@
 """Turn the pixels that a correction changes in a frame into a patch, with the soft outlines of the automatic maps."""
 
-from __future__ import annotations
-
 import cv2
 import numpy as np
 

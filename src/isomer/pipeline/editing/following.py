@@ -1,7 +1,5 @@
 """Follow a flaw from its corrected frame to the next ones, in a close-up of its own, for as long as it lasts."""
 
-from __future__ import annotations
-
 import math
 from collections.abc import Callable, Iterator
 from typing import NamedTuple
@@ -157,7 +155,9 @@ class FlawFollower:
         return apart & (not self._adds and (apart & stored.changeable).any())
 
     def _look(self, position: int, place: Mask) -> CloseUp:
-        return CloseUp(self._sam, self._shot.image(position), surround(place, self._margin), place.shape, SMALL_SIDE)
+        return CloseUp(
+            self._sam, self._shot.image(position), surround(place, float(self._margin)), place.shape, SMALL_SIDE
+        )
 
 
 def _carry(mask: Mask, flow: Flow) -> Mask:

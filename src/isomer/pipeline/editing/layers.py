@@ -1,7 +1,5 @@
 """The objects of one frame, as they are stored and as a user sees them."""
 
-from __future__ import annotations
-
 from functools import cached_property
 
 import numpy as np

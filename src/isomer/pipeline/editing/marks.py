@@ -1,7 +1,5 @@
 """What a user has marked stays so, until they mark it otherwise."""
 
-from __future__ import annotations
-
 import numpy as np
 
 from isomer.media.labels import resize_labels

@@ -4,8 +4,6 @@ One point tells SAM 2 little, and its answers range from a button to the whole b
 of several sizes, and the first meaning is the one on which the plausible answers agree most.
 """
 
-from __future__ import annotations
-
 import math
 from collections.abc import Iterator
 from functools import cached_property

@@ -1,7 +1,5 @@
 """A whole object, tracked from its mask in one frame through a stored shot by the tracker of a plain run."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from dataclasses import replace
 from functools import partial

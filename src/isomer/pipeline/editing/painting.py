@@ -1,7 +1,5 @@
 """Strokes and masks. In their own frame they change exactly what was painted: in the map, and again in alpha."""
 
-from __future__ import annotations
-
 from itertools import pairwise
 
 import cv2

@@ -1,13 +1,11 @@
 """What flaws and their corrections have in common: a region that is found, and followed, in a close-up of its own."""
 
-from __future__ import annotations
-
 import math
 
 import cv2
 import numpy as np
 
-from isomer.masks import Mask, create_disc, find_window, touched_regions
+from isomer.masks import Mask, create_disc, find_window, label_mask, touched_regions
 from isomer.objects.geometry import Box, distance_to
 
 RIM = 2
@@ -49,12 +47,12 @@ def select_touching(difference: Mask, place: Mask, common: Mask, rim: int = RIM)
 def split_flaws(difference: Mask, common: Mask) -> list[Mask]:
     """Return the separate flaws in the difference of two masks, without mere rims."""
     thick = select_touching(difference, difference, common)
-    count, groups = cv2.connectedComponents(grow(thick, _SAME_FLAW * math.hypot(*thick.shape)).view(np.uint8))
+    count, groups = label_mask(grow(thick, _SAME_FLAW * math.hypot(*thick.shape)))
     return [thick & (groups == group) for group in range(1, count)]
 
 
 def find_scraps(rest: Mask, beside: Mask, max_area: float) -> Mask:
     """Return the regions of a mask that border on another, and have less than so many pixels."""
     attached = touched_regions(rest, grow(beside, RIM))
-    regions = cv2.connectedComponents(attached.view(np.uint8))[1]
+    regions = label_mask(attached)[1]
     return np.asarray(attached & (np.bincount(regions.ravel()) < max_area)[regions])

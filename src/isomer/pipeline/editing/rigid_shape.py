@@ -1,7 +1,5 @@
 """A painted shape that moves with what it covers. SAM 2 would draw it anew in each frame, and each time otherwise."""
 
-from __future__ import annotations
-
 import cv2
 import numpy as np
 from numpy.typing import NDArray

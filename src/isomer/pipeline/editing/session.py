@@ -1,7 +1,5 @@
 """A video, its results and the tracker: click, track, undo."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from numbers import Integral
@@ -153,7 +151,7 @@ class Session:
             while self._work is work and (position := next(work, None)) is not None:
                 self._done += 1
                 yield position
-        except (Exception, KeyboardInterrupt):
+        except Exception, KeyboardInterrupt:
             self._restart()
             raise
 

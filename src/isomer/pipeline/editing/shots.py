@@ -1,7 +1,5 @@
 """The frames of stored results, shot by shot."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import groupby, starmap
 from operator import itemgetter

@@ -3,8 +3,6 @@
 That depends only on its targets and on the steps before it. So it ends the same, however often it is interrupted.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from itertools import chain, zip_longest
 

@@ -1,9 +1,7 @@
 """What a correction means in its own frame: which pixels change, and how."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
-from enum import Enum
+from enum import StrEnum
 from typing import Any
 
 import numpy as np
@@ -12,7 +10,7 @@ from isomer.masks import Mask
 from isomer.media.annotations.rle import decode_rle, encode_rle
 
 
-class Change(str, Enum):
+class Change(StrEnum):
     """What happens to the pixels of a target."""
 
     ADD = "add"
@@ -49,4 +47,5 @@ class Target:
     @classmethod
     def from_dict(cls, content: dict[str, Any]) -> Target:
         """Create a target from the JSON of `to_dict`."""
-        return cls(**content | {"mask": decode_rle(**content["mask"]) > 0, "change": Change(content["change"])})
+        decoded: dict[str, Any] = {"mask": decode_rle(**content["mask"]) > 0, "change": Change(content["change"])}
+        return cls(**content | decoded)

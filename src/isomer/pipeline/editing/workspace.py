@@ -1,7 +1,5 @@
 """What corrections work on: the frames of a video, its results, and the networks."""
 
-from __future__ import annotations
-
 from functools import cached_property, partial
 
 from isomer.flow.shot import Shot

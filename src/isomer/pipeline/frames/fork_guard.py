@@ -1,7 +1,5 @@
 """A guard against forked processes, in which a `Segmenter` would wait forever."""
 
-from __future__ import annotations
-
 import os
 
 from isomer.errors import InputError

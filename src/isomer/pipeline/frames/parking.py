@@ -1,7 +1,5 @@
 """Keep large frames out of the memory while they wait for their maps: fifty of 4K would take 600 MB."""
 
-from __future__ import annotations
-
 import math
 import os
 import pickle
@@ -85,7 +83,7 @@ def _shrink_to_planes(image: DecodedImage, size: Size) -> YUVImage:
     if not isinstance(image, YUVImage):
         return YUVImage(to_planes(image.resize(size)), Coding())
     sizes = size, *[(size[0] // 2, size[1] // 2)] * 2
-    return YUVImage(list(map(downscale, image.planes, sizes)), image.coding)
+    return YUVImage(list(map(downscale, image.planes, sizes, strict=False)), image.coding)
 
 
 class _ImageFile:

@@ -1,7 +1,5 @@
 """Frames that need no probability map of their own: blank ones, and those that repeat an earlier frame."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 
 import numpy as np

@@ -1,12 +1,9 @@
 """The threads of one video, and how many frames may wait between them. They change the speed, never the maps."""
 
-from __future__ import annotations
-
 import math
 from collections.abc import Iterator
 from contextlib import closing
 from itertools import chain, repeat
-from typing import TypeVar
 
 from isomer.masks import window_size
 from isomer.media import Frame
@@ -18,8 +15,6 @@ from isomer.pipeline.frames.parking import FrameParking
 from isomer.pipeline.map_task import MapTask
 from isomer.runtime.machine import usable_cores
 from isomer.system.prefetch import Stages
-
-_Item = TypeVar("_Item")
 
 
 class VideoThreads(Stages):
@@ -62,10 +57,10 @@ class VideoThreads(Stages):
         """Return the frames from a thread of their own; large ones are small until `fetch`."""
         if self._parking:
             is_fetched = chain(repeat(False, self._skipped_frames), repeat(True))
-            frames = map(self._parking.park, frames, is_fetched)
+            frames = map(self._parking.park, frames, is_fetched, strict=False)
         return self._queue(frames, self._frames_ahead)
 
-    def match_ahead(self, key_frames: Iterator[_Item]) -> Iterator[_Item]:
+    def match_ahead[Item](self, key_frames: Iterator[Item]) -> Iterator[Item]:
         """Return key frames from a thread of their own, unless that would only hold more frames in memory."""
         if self._pixels > HD_FRAME and usable_cores() <= 2:
             return key_frames
@@ -83,7 +78,7 @@ class VideoThreads(Stages):
         """Return the finished maps from a thread of their own."""
         return self._queue(maps, 2 * self._frames_ahead)
 
-    def _queue(self, items: Iterator[_Item], ahead: int) -> Iterator[_Item]:
+    def _queue[Item](self, items: Iterator[Item], ahead: int) -> Iterator[Item]:
         if self._pixels > LARGE_FRAME:
             ahead = min(ahead, 1)
         return self.prefetch(items, ahead)

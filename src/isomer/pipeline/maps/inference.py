@@ -1,7 +1,5 @@
 """Run the network on key frames, in batches."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Sequence
 from functools import cache, partial
 from itertools import groupby, islice

@@ -1,7 +1,5 @@
 """The maps of all frames without the tracker: those of the key frames, interpolated and with detail."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator, Sequence
 
 from isomer.flow.correspondence import IntermediateFrames

@@ -1,7 +1,5 @@
 """Key frames, on which the network runs, with the intermediate frames before them."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 

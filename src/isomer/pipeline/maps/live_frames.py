@@ -1,7 +1,5 @@
 """Maps without delay: the slow networks work beside the camera, and each frame gets their newest map along the flow."""
 
-from __future__ import annotations
-
 from collections import deque
 from collections.abc import Callable, Generator, Iterable, Iterator
 from concurrent.futures import Future, ThreadPoolExecutor
@@ -47,7 +45,7 @@ def follow_live(
     matcher: KeyFrameMatcher,
     max_step: int,
     covers_changes: bool = False,
-) -> Generator[FrameMaps, None, None]:
+) -> Generator[FrameMaps]:
     """Yield the map of each frame at once; only the first frame of a shot waits.
 
     Which frames the networks get depends on their speed, so two runs give different maps.
@@ -114,7 +112,7 @@ def _follow_shot(
                 unseen.add_result()
             weight = PERSISTENCE * to_known.confidence
             newest = carry(pending.result(), to_requested)
-            probability = (newest + weight * probability) / (1 + weight)
+            probability = np.asarray((newest + weight * probability) / (1 + weight), np.float32)
             known, to_known, pending = probability, None, None
         if unseen:
             unseen.add_frame(step, to_requested)

@@ -1,7 +1,5 @@
 """The main network's maps: as votes for the tracker, as the maps of key frames without it, and for a camera."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from functools import partial
 

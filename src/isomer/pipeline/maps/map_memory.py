@@ -3,8 +3,6 @@
 It is renewed at every anchor, so it is never older than `ANCHOR_INTERVAL` frames, and a mistake does not last.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import dataclass
 

@@ -1,7 +1,5 @@
 """Take the median of three maps along the flow, so that no part comes or goes for a single frame."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import chain
 
@@ -9,7 +7,7 @@ import cv2
 import numpy as np
 
 from isomer.flow.warp import locate_sources, look_up, resize_part, warp_backward
-from isomer.masks import find_window
+from isomer.masks import find_window, probability_from_uint8
 from isomer.media import Frame
 from isomer.media.images.decoded import Image
 from isomer.objects.frame_maps import FrameMaps, split_into_parts
@@ -54,7 +52,7 @@ def _filter(frames: Sequence[Frame], own: Image, *others: Image) -> Image:
     for values, other_gray in zip(others, grays, strict=True):
         flow = estimate_flow(gray, other_gray)
         levels = compute_trust(gray, warp_backward(other_gray, flow))
-        trust = resize_part(levels / np.float32(255), own.shape, window)
+        trust = resize_part(probability_from_uint8(levels), own.shape, window)
         moved = look_up(values, locate_sources(flow, own.shape, window))
         carried.append(cv2.blendLinear(moved, own[window], trust, 1 - trust))
     result[window] = np.clip(own[window], np.minimum(*carried), np.maximum(*carried))

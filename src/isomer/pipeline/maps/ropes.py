@@ -4,8 +4,6 @@ One frame cannot tell a rope from a pole that passes. So a line is drawn if the 
 Most videos have no rope, so only a few frames are searched until one of them has a clear line.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import chain, repeat
 

@@ -4,8 +4,6 @@ It decides no others: a shirt may have the screen's color, and tape on the scree
 itself, so shards agree with a whole run.
 """
 
-from __future__ import annotations
-
 import cv2
 import numpy as np
 from numpy.typing import NDArray

@@ -1,7 +1,5 @@
 """Pages of text in screen recordings, which the networks would take for the main object."""
 
-from __future__ import annotations
-
 import cv2
 import numpy as np
 from numpy.typing import NDArray

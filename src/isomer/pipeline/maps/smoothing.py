@@ -4,8 +4,6 @@ The network makes other errors in each frame, so an average is more often right 
 frame, and all earlier ones for as long as the picture stays the same: so a person who comes to rest stays.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 
 import numpy as np

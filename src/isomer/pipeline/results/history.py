@@ -1,7 +1,5 @@
 """Corrections as steps of results. Undoing, restoring, deleting and shortening one needs no network."""
 
-from __future__ import annotations
-
 import warnings
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
@@ -138,7 +136,7 @@ def keep_listed(results: Results, listed: Sequence[Correction]) -> int:
 def has_listed(results: Results, listed: Sequence[Correction]) -> bool:
     """Return whether results have the steps of these corrections, and no others."""
     stored_ranges, ranges = ([(c.start, c.end) for c in each] for each in (results.corrections, listed))
-    return stored_ranges == ranges and all(map(_has_marks, results.steps[1:], listed))
+    return stored_ranges == ranges and all(map(_has_marks, results.steps[1:], listed, strict=False))
 
 
 def check_number(number: int, count: int) -> None:

@@ -1,7 +1,5 @@
 """The place of the results in the folder of a server job."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 

@@ -1,7 +1,5 @@
 """What one correction changes in one frame. Patches lie over the automatic maps, which never change."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 import cv2
@@ -34,7 +32,7 @@ class Patch(NamedTuple):
 
     def join(self, other: Patch) -> Patch:
         """Return one patch with the changes of two. Joining the same patch again changes nothing."""
-        return Patch(*map(np.maximum, self, other))
+        return Patch(*map(np.maximum, self, other, strict=False))
 
     def apply_to_map(self, values: Values) -> Values:
         """Return a probability map with the patch."""

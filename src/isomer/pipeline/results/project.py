@@ -4,8 +4,6 @@ A project is two files side by side. `clip.isomer.json` is small and may be edit
 `clip.isomer.zip` has the automatic masks and what each correction changes, see `isomer.pipeline.results.results`.
 """
 
-from __future__ import annotations
-
 import json
 import os
 import re

@@ -1,7 +1,5 @@
 """The video of a project: its fingerprint, its stored paths, and the search for it after a move."""
 
-from __future__ import annotations
-
 import hashlib
 import os
 import unicodedata
@@ -102,7 +100,7 @@ def _match_spelling(path: Path) -> Path:
 def _list_folder(folder: Path) -> list[Path]:
     try:
         return sorted(folder.iterdir())
-    except (OSError, ValueError):
+    except OSError, ValueError:
         return []
 
 

@@ -1,7 +1,5 @@
 """The files of results, in a folder or in a zip. Each appears whole, so that others can read while one writes."""
 
-from __future__ import annotations
-
 import shutil
 import tempfile
 import weakref

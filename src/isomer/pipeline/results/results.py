@@ -12,8 +12,6 @@
 `result_files` reads and writes these files, and `history` adds the steps of corrections.
 """
 
-from __future__ import annotations
-
 import copy
 import json
 import zipfile
@@ -387,7 +385,7 @@ class Results:
         self._files.write(_file_name(number, _MAPS, position), encode_image(values))  # last: readers look for this one
 
     def _format_lines(self, start: int = 0) -> bytes:
-        return b"".join(map(_format_line, self.frame_times[start:], self.pictures[start:]))
+        return b"".join(map(_format_line, self.frame_times[start:], self.pictures[start:], strict=False))
 
     def _format_state(self) -> bytes:
         steps, undone = ([step.to_dict() for step in steps] for steps in (self.steps, self.undone))

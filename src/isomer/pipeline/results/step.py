@@ -1,7 +1,5 @@
 """A step in the results of a video: the result of the stream, or one correction of it."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field, replace
 from typing import Any
 

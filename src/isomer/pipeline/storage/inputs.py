@@ -1,7 +1,5 @@
 """The inputs of a run, each as the files and values of its `isomer.system.fingerprint`."""
 
-from __future__ import annotations
-
 import os
 import re
 from contextlib import suppress

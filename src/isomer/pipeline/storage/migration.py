@@ -11,8 +11,6 @@ Format 1 keeps its arrays in zips, as `maps/00000.png` and `objects/00000.png`, 
 Not every correction has its masks stored. The tracker applies those again that have none.
 """
 
-from __future__ import annotations
-
 import hashlib
 import io
 import json

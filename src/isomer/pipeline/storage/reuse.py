@@ -1,7 +1,5 @@
 """The folder in the user's cache that has the maps of earlier runs, by a key of all that they depend on."""
 
-from __future__ import annotations
-
 import os
 import re
 from collections.abc import Iterable, Iterator

@@ -1,7 +1,5 @@
 """The store: the results of a video, as far as they are known. The command, Python, a batch and the server use it."""
 
-from __future__ import annotations
-
 import logging
 import math
 import warnings
@@ -139,7 +137,7 @@ class Store(ExitStack):
                 deque(map(report, drawn), maxlen=0)
         self._finish()
 
-    def follow(self) -> Generator[FrameMaps, None, None]:
+    def follow(self) -> Generator[FrameMaps]:
         """Finish results without IDs, and yield each frame's maps as soon as they are stored.
 
         Raises:
@@ -152,7 +150,7 @@ class Store(ExitStack):
         if is_late:
             raise LateObjectError
 
-    def _draw(self) -> Generator[FrameMaps, None, None]:
+    def _draw(self) -> Generator[FrameMaps]:
         """Yield the maps of all frames: those that a stopped run has stored, then new ones, which are stored."""
         frames, results, beginnings, work = self.frames, self.results, self._beginnings, self._work
         save_state = work.save_state if work.may_write else None

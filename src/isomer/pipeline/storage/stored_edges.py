@@ -4,8 +4,6 @@ Edges remember nothing beyond an anchor, so each file has those from one anchor 
 has found an object late, then computes only the edges of the parts that are new.
 """
 
-from __future__ import annotations
-
 import hashlib
 import zipfile
 from collections.abc import Generator
@@ -36,7 +34,7 @@ _PLANES = "alpha", "is_far"  # of a `Matte`
 _PACK_BITS = 32773  # TIFF's number for run lengths
 _MAX_BYTES = MAX_BYTES // 4  # beyond which no more are kept: they would push out maps of other videos, which cost more
 
-_Writer = Generator[None, tuple[Matte, bytes] | None, None]
+_Writer = Generator[None, tuple[Matte, bytes] | None]
 
 
 class StoredEdges(ExitStack):

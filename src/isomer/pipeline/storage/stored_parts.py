@@ -8,8 +8,6 @@ A folder of such work has
     edges-0.zip, ...     the edges of the last output; see `stored_edges`
 """
 
-from __future__ import annotations
-
 import json
 import logging
 import zipfile

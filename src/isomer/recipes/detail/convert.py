@@ -1,7 +1,5 @@
 """Converts the detail network to the files of the package; `train.py` ends with it."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from pathlib import Path
 from typing import Any

@@ -1,7 +1,5 @@
 """Network that adds detail to a rough probability map, on a close-up of the object."""
 
-from __future__ import annotations
-
 from itertools import pairwise
 
 import torch
@@ -43,7 +41,7 @@ class DetailNetwork(nn.Module):
             _zero(nn.Conv2d(*channels, 1, bias=False)) for channels in zip(_MOTION, _WIDTHS[1:], strict=True)
         )
         self.to_decoder = nn.ModuleList(nn.Conv2d(_GUIDE, width, 1) for width in _WIDTHS[1:])
-        self.lateral = nn.ModuleList(map(_convolution, _CHANNELS, _WIDTHS))
+        self.lateral = nn.ModuleList(map(_convolution, _CHANNELS, _WIDTHS, strict=False))
         self.narrow = nn.ModuleList(_convolution(coarse, fine) for fine, coarse in pairwise(_WIDTHS))
         self.mix = nn.ModuleList(_convolution(width, width, 3) for width in _WIDTHS)
         self.output = nn.Conv2d(_WIDTHS[0], 1, 3, padding=1)

@@ -1,7 +1,5 @@
 """Images with their true mask and a rough probability map, which has the errors that Isomer really makes."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import NamedTuple
 

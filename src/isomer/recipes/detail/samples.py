@@ -1,7 +1,5 @@
 """Training samples for the detail network: close-ups of examples, with further errors in their rough maps."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from functools import partial
 from typing import NamedTuple
@@ -14,7 +12,7 @@ from isomer.datasets.synthetic.motion import similarity
 from isomer.datasets.synthetic.scene import Image
 from isomer.flow.motion_cues import CUES
 from isomer.flow.warp import warp_backward
-from isomer.masks import probability_to_uint8
+from isomer.masks import probability_from_uint8, probability_to_uint8
 from isomer.media.images.resize import downscale
 from isomer.recipes.detail.rough_maps import Example
 from isomer.training.augmentation import degrade, random_crop, warp_image
@@ -195,7 +193,7 @@ def simulate_last(rng: np.random.Generator, result: NDArray[np.float32], mask: I
         return np.zeros_like(result)
     if kind < 0.6:  # in places, the frame before was easier
         weight = np.clip(rng.uniform(0, 1.2) + 0.5 * smooth_noise(rng, side), 0, 1)
-        result = result + weight * (downscale(mask, (side, side)) / np.float32(255) - result)
+        result = result + weight * (probability_from_uint8(downscale(mask, (side, side))) - result)
     if rng.random() < 0.15:  # it had a hole, or something else
         spot = np.clip(6 * (smooth_noise(rng, side, 4, 12) - rng.uniform(0.8, 1.5)), 0, 1)
         result = result + spot * (np.clip(3 * cv2.blur(result, (side // 5,) * 2), 0, 1) * rng.integers(2) - result)
@@ -247,7 +245,7 @@ def _spoil(rng: np.random.Generator, rough: Image, share: float) -> Image:
 
     They are rarer in the close-up of a large share of the frame.
     """
-    side, probability, rate = len(rough), rough / np.float32(255), 1 - 0.6 * min(share / _NEAR, 1)
+    side, probability, rate = len(rough), probability_from_uint8(rough), 1 - 0.6 * min(share / _NEAR, 1)
     if rng.random() < 0.25 * rate:  # limbs are lost, or the gaps between them
         disc = cv2.getStructuringElement(cv2.MORPH_ELLIPSE, [int(rng.integers(5, side // 9)) | 1] * 2)
         plump = cv2.morphologyEx(rough, cv2.MORPH_OPEN if rng.random() < 0.55 else cv2.MORPH_CLOSE, disc)
@@ -259,7 +257,7 @@ def _spoil(rng: np.random.Generator, rough: Image, share: float) -> Image:
         probability += np.float32(rng.uniform(0.6, 1)) * (np.clip(0.5 + 20 * depth.clip(-1, 1), 0, 1) - probability)
     if rng.random() < 0.6:
         reach = rng.uniform(0.003, 0.025)
-        probability = np.mean([_displace(rng, probability, reach) for _ in range(2)], 0)
+        probability = (_displace(rng, probability, reach) + _displace(rng, probability, reach)) / 2
     if rng.random() < 0.5 * rate:
         blurred = np.clip(cv2.GaussianBlur(probability, (0, 0), rng.uniform(0.003, 0.025) * side), 0.003, 0.997)
         logits = np.log(blurred / (1 - blurred)) + rng.uniform(0, 2) * smooth_noise(rng, side)

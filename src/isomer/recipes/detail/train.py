@@ -6,8 +6,6 @@ Folders of images have `images` and `masks`. A run that was stopped goes on from
 At the end the files for the package are written beside the weights. It needs the extras `train`, `export` and `int8`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from pathlib import Path
 from typing import Any

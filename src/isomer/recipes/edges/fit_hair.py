@@ -5,8 +5,6 @@
 Each folder has `images` and `masks`; `isomer.recipes.edges.photographs` says how their hair is known.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from pathlib import Path
 

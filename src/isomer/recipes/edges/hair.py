@@ -1,7 +1,5 @@
 """Drawn hair and fur of many kinds."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 import cv2

@@ -1,7 +1,5 @@
 """Network that estimates alpha in a tile on the outline of a rough probability map."""
 
-from __future__ import annotations
-
 import torch
 import torch.nn.functional as F
 from torch import Tensor, nn

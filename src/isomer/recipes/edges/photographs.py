@@ -1,7 +1,5 @@
 """Photographs with the mask of their object, and with what is known of its hair."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from functools import cache
 from pathlib import Path

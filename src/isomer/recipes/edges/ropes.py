@@ -1,7 +1,5 @@
 """Drawn ropes, leashes, rods and spokes."""
 
-from __future__ import annotations
-
 import cv2
 import numpy as np
 

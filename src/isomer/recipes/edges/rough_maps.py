@@ -1,7 +1,5 @@
 """The maps that Isomer gives for a scene, which the edge network learns to refine."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from functools import cache
 

@@ -1,7 +1,5 @@
 """Training samples for the edge network: tiles on the outline of a scene's rough map."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 import cv2
@@ -9,6 +7,7 @@ import numpy as np
 
 from isomer.datasets.synthetic.scene import Image
 from isomer.flow.warp import warp_backward
+from isomer.masks import probability_from_uint8
 from isomer.recipes.edges.hair import Values
 from isomer.runtime.networks.edges import TILE, compute_trust
 from isomer.runtime.networks.hair import UNKNOWN_HAIR
@@ -96,7 +95,7 @@ def _draw_tile(
     if is_real and streamed.max() > 127:
         rough = _displace(rng, cv2.resize(streamed, (TILE, TILE)) / np.float32(255), 3 * rng.random() ** 2)
     else:
-        rough = _simulate_map(rng, tile[..., 3] / np.float32(255), kind)
+        rough = _simulate_map(rng, probability_from_uint8(tile[..., 3]), kind)
     if rng.random() < _DOUBTED:
         region = np.clip(rng.uniform(1, 4) * (smooth_noise(rng, TILE, 2, 5) - 0.4), 0, 1)
         level = rng.uniform(0.2, 0.85) + 0.1 * smooth_noise(rng, TILE, 4, 12)

@@ -1,9 +1,6 @@
 """Composites with exact alpha, and the probability maps that the stream or the tracker gives for them."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
-from typing import TypeVar
 
 import cv2
 import numpy as np
@@ -21,8 +18,6 @@ from isomer.recipes.edges.ropes import draw_ropes
 from isomer.recipes.edges.rough_maps import MapScene
 from isomer.training.augmentation import compress_jpeg
 from isomer.training.simulated_motion import smooth_noise
-
-_Item = TypeVar("_Item")
 
 SIDE = 384
 """Side of a scene in pixels."""
@@ -199,7 +194,7 @@ def _draw_flow(rng: np.random.Generator) -> Flow:
     return np.asarray(turn + (x, y) + 0.8 * np.hypot(x, y) ** 0.7 * rng.random() * sway, np.float32)
 
 
-def _pick(rng: np.random.Generator, items: Sequence[_Item]) -> _Item:
+def _pick[Item](rng: np.random.Generator, items: Sequence[Item]) -> Item:
     return items[int(rng.integers(len(items)))]
 
 

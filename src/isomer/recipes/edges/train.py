@@ -7,8 +7,6 @@ Folders of images have `images` and `masks`; textures are images or videos. A ru
 is written beside the weights. It needs the extras `train` and `export`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from itertools import islice
 from pathlib import Path

@@ -5,8 +5,6 @@
 So few parameters need only some dozens of clips, and such a number can be had under terms that allow commercial use.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """The masks of a picture or a clip, from DETR's boxes, SAM 2 and the corrections of a review."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import NamedTuple
 
@@ -9,7 +7,7 @@ import cv2
 import numpy as np
 
 from isomer.datasets.synthetic.scene import Image
-from isomer.masks import Logits, Mask, iou
+from isomer.masks import Logits, Mask, iou, label_mask
 from isomer.media.images.resize import resize_image
 from isomer.objects.geometry import Box, Point, box_around, cell_at, coverage, draw_box, draw_points
 from isomer.objects.tracking.close_up import CERTAIN, Candidate, CloseUp, place_window
@@ -107,7 +105,7 @@ def close_holes(mask: Mask) -> Mask:
     outside = np.pad(
         cv2.morphologyEx(mask.view(np.uint8), cv2.MORPH_CLOSE, disk) == 0, ((1, 0), (1, 1)), constant_values=1
     )
-    regions = cv2.connectedComponents(outside.view(np.uint8), connectivity=4)[1]
+    regions = label_mask(outside, connectivity=4)[1]
     return np.asarray(regions != regions[0, 0])[1:, 1:-1]
 
 
@@ -116,7 +114,7 @@ def remove_specks(mask: Mask) -> Mask:
     limit = _SPECK * np.count_nonzero(mask)
     for _ in range(2):  # the regions of the background, then those of the object
         _, regions, statistics, _ = cv2.connectedComponentsWithStats((~mask).view(np.uint8), connectivity=4)
-        mask = ~mask & (statistics[:, cv2.CC_STAT_AREA] >= limit)[regions]
+        mask = ~mask & (statistics[:, cv2.CC_STAT_AREA] >= limit)[np.asarray(regions, np.int32)]
     return mask
 
 

@@ -4,8 +4,6 @@ Each line has the name of a file without its suffix. A name alone rejects its ma
 with spaces between them. `docs/training.md` lists them.
 """
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 from typing import NamedTuple

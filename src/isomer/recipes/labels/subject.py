@@ -1,7 +1,5 @@
 """Which of the things in a picture are its subject: the main object with all that it holds, wears, plays or rides."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """SAM 2 for labelling: larger than the tracker, and with features that are kept for corrections."""
 
-from __future__ import annotations
-
 import hashlib
 from contextlib import suppress
 from pathlib import Path

@@ -4,8 +4,6 @@ There OpenVINO has no kernel for them, and falls back to a general one that is s
 one for convolutions of 1 x 1 pixels, which compute the same: with these DINOv2 and SAM 2 take half the time.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from functools import cache
 

@@ -1,7 +1,5 @@
 """ONNX Runtime without telemetry; import `ort` from here only."""
 
-from __future__ import annotations
-
 import io
 import os
 from collections.abc import Mapping
@@ -125,6 +123,5 @@ def _preload_cuda() -> str:
         The message on the first library that cannot be loaded, or "".
     """
     with redirect_stdout(io.StringIO()) as output:
-        if hasattr(ort, "preload_dlls"):  # since version 1.21
-            ort.preload_dlls()
+        ort.preload_dlls()
     return next((line for line in output.getvalue().splitlines() if line.startswith("Failed to load")), "")

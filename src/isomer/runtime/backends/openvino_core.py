@@ -1,7 +1,5 @@
 """OpenVINO without telemetry and with one core per process; import `ov` from here only."""
 
-from __future__ import annotations
-
 import sys
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager

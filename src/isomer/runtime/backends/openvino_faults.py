@@ -1,7 +1,5 @@
 """Ways around faults of OpenVINO with which SAM 2 is wrong or does not compile. They change no value."""
 
-from __future__ import annotations
-
 from itertools import permutations
 
 import numpy as np

@@ -1,7 +1,5 @@
 """PyTorch backend for all devices; the other backends are tested against it."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from pathlib import Path
 
@@ -29,7 +27,7 @@ class TorchBackend(Backend):
         self.workers = 1  # a call uses all cores, or the device
         self.device = _device(device)
         self._run = Uint8Network(self.network).eval().to(self.device)
-        self._run.to(memory_format=torch.channels_last)  # type: ignore[call-overload]
+        self._run.to(memory_format=torch.channels_last)
         self._bfloat16 = self.device.type == "cuda" and torch.cuda.is_bf16_supported(including_emulation=False)
 
     @torch.inference_mode()
@@ -52,7 +50,7 @@ def best_device() -> str:
 def _can_allocate(name: str) -> bool:
     try:
         torch.zeros(1, device=name).cpu()
-    except (RuntimeError, AssertionError):
+    except RuntimeError, AssertionError:
         return False
     return True
 

@@ -1,7 +1,5 @@
 """The backend of `isomer_dinov2`, whose graph leaves out DINOv2: the package has room for one copy only."""
 
-from __future__ import annotations
-
 from collections import deque
 from collections.abc import Callable
 

@@ -60,21 +60,33 @@ def create_graph(network: Isomer, *, processing: bool = True) -> Graph:
 
 
 def to_openvino(graph: Graph) -> ov.Model:
-    """Convert to OpenVINO by tracing, which is ten times as fast as from an exported program."""
+    """Convert to OpenVINO."""
     from isomer.runtime.backends.openvino_core import ov
 
-    with torch.no_grad(), warnings.catch_warnings():
-        warnings.simplefilter("ignore")  # the padding is traced as none, as it should be
-        traced = torch.jit.trace(graph.module, graph.examples, check_trace=False)  # type: ignore[no-untyped-call]
     shape = ov.PartialShape(list(graph.examples[0].shape))
     for dimension in (0, graph.height, graph.height + 1):
         shape[dimension] = -1
-    model = ov.convert_model(traced, input=[shape, shape])
+    sizes = _variable_sizes(graph) | {0: Dim("batch")}
+    with _quiet(), torch.no_grad():
+        exported = torch.export.export(graph.module, graph.examples, dynamic_shapes=(sizes, sizes))
+        model = ov.convert_model(exported, input=[shape, shape])
+    _name_after_modules(model, exported)
     for port, name in zip([*model.inputs, *model.outputs], [*INPUTS, graph.output], strict=True):
         port.get_tensor().set_names({name})
     model.set_rt_info(str(graph.stride), ["isomer", "stride"])
     model.set_rt_info(graph.encoder, ["isomer", "encoder"])
     return model
+
+
+def _name_after_modules(model: ov.Model, exported: ExportedProgram) -> None:
+    """Put the name of its module and a slash before the name of each node; quantization and timing select by these."""
+    modules = {
+        node.name: path for node in exported.graph.nodes for path, _ in node.meta.get("nn_module_stack", {}).values()
+    }  # the innermost comes last
+    for node in model.get_ops():
+        name = node.get_friendly_name()
+        if module := modules.get(name.partition("/")[0]):
+            node.set_friendly_name(f"{module}/{name}")
 
 
 def to_exported_program(graph: Graph) -> ExportedProgram:

@@ -1,7 +1,5 @@
 """Export of networks for other runtimes; each file is compared with PyTorch before it is published."""
 
-from __future__ import annotations
-
 import tempfile
 import warnings
 from collections.abc import Callable

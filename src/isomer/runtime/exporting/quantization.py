@@ -8,7 +8,7 @@ import tempfile
 from collections.abc import Iterable, Sequence
 from contextlib import redirect_stdout
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, NamedTuple, TypeVar
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 import numpy as np
 from numpy.typing import NDArray
@@ -23,7 +23,6 @@ if TYPE_CHECKING:
     import onnx
     import openvino as ov
 
-_Model = TypeVar("_Model", "ov.Model", "onnx.ModelProto")
 
 Sample = tuple[NDArray[np.uint8], NDArray[np.uint8]]
 """A frame and its flow image at the network's input size, uint8 [1, H, W, 3] each."""
@@ -79,9 +78,9 @@ def export_int8(network: Isomer, path: str | Path, samples: Iterable[Sample]) ->
     return agreement
 
 
-def quantize(
-    model: _Model, samples: Sequence[dict[str, NDArray[Any]]], float_nodes: list[str], *, is_transformer: bool = False
-) -> _Model:
+def quantize[Model: (ov.Model, onnx.ModelProto)](
+    model: Model, samples: Sequence[dict[str, NDArray[Any]]], float_nodes: list[str], *, is_transformer: bool = False
+) -> Model:
     """Return a model in 8-bit integers, but for the nodes whose names match; samples are its inputs by name."""
     from isomer.runtime.backends.openvino_core import hide_packages
 
@@ -94,14 +93,14 @@ def quantize(
         overflow_fix=nncf.OverflowFix.ENABLE, disable_bias_correction=is_transformer
     )
     with redirect_stdout(sys.stderr):  # it prints its progress
-        quantized: _Model = nncf.quantize(
+        quantized: Model = nncf.quantize(
             model,
             nncf.Dataset(samples),
             subset_size=len(samples),
             preset=nncf.QuantizationPreset.MIXED,
             model_type=nncf.ModelType.TRANSFORMER if is_transformer else None,
             advanced_parameters=advanced,
-            ignored_scope=nncf.IgnoredScope(patterns=float_nodes, validate=False),
+            ignored_scope=nncf.Scope(patterns=float_nodes, validate=False),
         )
     return quantized
 

@@ -3,8 +3,6 @@
 The weights are downloaded at the first use, see `weights/detr.md`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from functools import cache
 from typing import NamedTuple

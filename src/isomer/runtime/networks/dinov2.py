@@ -3,8 +3,6 @@
 The weights are in the package, see `weights/dinov2.md`.
 """
 
-from __future__ import annotations
-
 import numpy as np
 from numpy.typing import NDArray
 

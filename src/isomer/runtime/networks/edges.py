@@ -1,7 +1,5 @@
 """Inputs of the network in `weights/edges.onnx`, the same in training and in use."""
 
-from __future__ import annotations
-
 import cv2
 import numpy as np
 from numpy.typing import NDArray

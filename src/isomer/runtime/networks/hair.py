@@ -3,8 +3,6 @@
 One linear layer reads them from features that are computed anyway: those of SAM 2, or without the tracker of DINOv2.
 """
 
-from __future__ import annotations
-
 from functools import cache
 
 import cv2

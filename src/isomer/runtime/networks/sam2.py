@@ -3,8 +3,6 @@
 The weights are in the package, see `weights/sam2.md`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from copy import copy
 from enum import IntEnum

@@ -4,8 +4,6 @@ These can read a browser's command line for as long as it runs. So the browser g
 leads to the page. A private file could do that too, but sandboxed browsers, such as Ubuntu's, may not read it.
 """
 
-from __future__ import annotations
-
 import webbrowser
 from http import HTTPStatus
 from http.server import BaseHTTPRequestHandler

@@ -1,7 +1,5 @@
 """Limits of connections. Idle ones are closed, so that they do not use up the maximum number."""
 
-from __future__ import annotations
-
 import asyncio
 
 import uvicorn

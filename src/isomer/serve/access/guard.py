@@ -1,7 +1,5 @@
 """Access control: the token, the host name, and the origin and rate of requests."""
 
-from __future__ import annotations
-
 import math
 import time
 from collections import Counter

@@ -4,8 +4,6 @@ The `ProxyHeadersMiddleware` of uvicorn does not read X-Forwarded-Host, which th
 accepts invalid addresses without an error.
 """
 
-from __future__ import annotations
-
 import ipaddress
 from collections.abc import Sequence
 

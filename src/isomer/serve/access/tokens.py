@@ -1,7 +1,5 @@
 """Access tokens: where they come from, and how an address carries one."""
 
-from __future__ import annotations
-
 import hmac
 import os
 import secrets

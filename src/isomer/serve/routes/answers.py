@@ -1,7 +1,5 @@
 """Answers that every route shares: errors as `{"detail": text}`, security headers, the request log."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 import logging

@@ -1,7 +1,5 @@
 """Routes of corrections: add, list, limit, delete, undo and redo them, and follow how they spread."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from fastapi import APIRouter, Request, Response, status
@@ -163,6 +161,6 @@ def create_correction_router(queue: JobQueue) -> APIRouter:
         if job.state is not JobState.done:
             return CorrectionProgress(is_complete=not job.corrections, progress=0, reached=[], error=None)
         state = queue.editor.get_spread(job)
-        return CorrectionProgress(**vars(state) | {"reached": find_runs(state.reached)})
+        return CorrectionProgress(**dict[str, Any](vars(state), reached=find_runs(state.reached)))
 
     return router

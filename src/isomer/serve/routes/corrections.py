@@ -1,7 +1,5 @@
 """Corrections as clients send them: JSON, checked before it is stored."""
 
-from __future__ import annotations
-
 from typing import Annotated, Any
 
 from fastapi import HTTPException, Request, status

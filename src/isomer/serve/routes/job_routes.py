@@ -1,7 +1,5 @@
 """Routes of jobs: submit a video, follow its job, remove it."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 import time

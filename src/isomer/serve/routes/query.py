@@ -1,7 +1,5 @@
 """Options of results as query parameters, with the ranges and descriptions of `isomer.options`."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Sequence
 from inspect import Parameter, Signature

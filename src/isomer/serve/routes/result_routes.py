@@ -1,7 +1,5 @@
 """Routes of the results of finished jobs."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Callable
 from dataclasses import replace

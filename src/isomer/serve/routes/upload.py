@@ -191,7 +191,7 @@ async def _read_body(request: Request, limits: Limits) -> AsyncIterator[bytes]:
             return
         except ClientDisconnect as error:
             raise HTTPException(status.HTTP_400_BAD_REQUEST, "the request is cut short") from error
-        except (asyncio.TimeoutError, TimeoutError) as error:
+        except TimeoutError as error:
             detail = f"the upload stalled, or took longer than {seconds:g} s (--upload-seconds of the server)"
             raise HTTPException(status.HTTP_408_REQUEST_TIMEOUT, f"{detail}; send a smaller file") from error
         size += len(chunk)

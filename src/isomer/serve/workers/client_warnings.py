@@ -1,7 +1,5 @@
 """The warnings of worker processes on their way to the client for whom the work was done."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterable, Iterator
 from contextlib import contextmanager, suppress

@@ -4,13 +4,11 @@ The record of a job says which corrections it has. Each task first makes the ses
 lost with the process, and then takes one short step, so that the next click never waits for long.
 """
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import Any
 
 import cv2
 import numpy as np
@@ -32,8 +30,6 @@ from isomer.serve.options import Limits
 from isomer.serve.workers.preview import encode_picture, reduce_frame, start_rendering
 from isomer.serve.workers.source import open_upload
 from isomer.system.recorded_warnings import capture_warnings
-
-_T = TypeVar("_T")
 
 MAX_SESSIONS = 4
 """Maximum number of open sessions, which limits memory and temporary files."""
@@ -159,7 +155,7 @@ def close(folder: Path) -> None:
         editing.session.close()
 
 
-def _run(job: EditedJob, step: Callable[[_Editing], _T]) -> _T:
+def _run[T](job: EditedJob, step: Callable[[_Editing], T]) -> T:
     """Take a step in the session of a job; after an error the next one begins with what is on disk."""
     with capture_warnings() as caught:
         editing = _editings.pop(job.folder) if job.folder in _editings else _Editing(job)

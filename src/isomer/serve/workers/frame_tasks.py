@@ -1,7 +1,5 @@
 """Tasks about single frames of a finished job, too quick to be stored or to wait for a download."""
 
-from __future__ import annotations
-
 import base64
 from collections.abc import Iterator
 from dataclasses import replace

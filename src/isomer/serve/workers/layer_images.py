@@ -1,7 +1,5 @@
 """Uploaded layers as results read them, for a page whose browser reads them otherwise or not at all."""
 
-from __future__ import annotations
-
 from fractions import Fraction
 from functools import lru_cache, partial
 from pathlib import Path

@@ -4,8 +4,6 @@ It is H.264 without B-frames, so frames between two key frames can be replaced w
 updated preview takes as long as the maps that have changed.
 """
 
-from __future__ import annotations
-
 import json
 import math
 import zlib
@@ -16,6 +14,7 @@ from fractions import Fraction
 from functools import cache, lru_cache, partial
 from itertools import groupby, starmap
 from pathlib import Path
+from typing import Any
 
 import av
 import cv2
@@ -223,7 +222,7 @@ class Preview:
             discard(run)
         self._replace_packets(path, new_packets)
 
-    def _replace_packets(self, path: Path, new_packets: dict[int, Packet[VideoStream]]) -> None:
+    def _replace_packets(self, path: Path, new_packets: dict[int, Packet[Any]]) -> None:
         """Write the preview with other packets at some positions."""
         with (
             av.open(str(self._path.absolute())) as base,
@@ -232,7 +231,7 @@ class Preview:
             streams = [container.add_stream_from_template(stream) for stream in base.streams]
             positions = iter(range(len(self._timestamps)))
             for packet in base.demux():
-                if not packet.size:
+                if not packet.size or packet.stream is None:
                     continue
                 stream = streams[packet.stream.index]
                 if packet.stream.type == "video":
@@ -256,7 +255,7 @@ class Preview:
         position_at = {timestamp: position for position, timestamp in enumerate(self._timestamps)}
         with av.open(str(self._path.absolute())) as container:
             stream = container.streams.video[0]
-            stream.thread_type = "AUTO"
+            stream.cctx.thread_type = "AUTO"
             for run in self._find_runs(needed):
                 container.seek(self._timestamps[run[0]], stream=stream)
                 last = max(needed.intersection(run))

@@ -1,7 +1,5 @@
 """A job as a project, and a project as a job. A project counts frames as its video does, a job from its first one."""
 
-from __future__ import annotations
-
 import json
 import zipfile
 import zlib

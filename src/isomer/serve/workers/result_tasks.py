@@ -1,7 +1,5 @@
 """Task of the worker process that writes the results of finished jobs."""
 
-from __future__ import annotations
-
 import errno
 import json
 import os

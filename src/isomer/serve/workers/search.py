@@ -1,7 +1,5 @@
 """The search for people of a job that was segmented without it. It runs once, when a result first has to hide them."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from isomer.options import VideoOptions

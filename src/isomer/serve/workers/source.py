@@ -1,7 +1,5 @@
 """The uploaded video or images of a job. Only worker processes open them, never the server itself."""
 
-from __future__ import annotations
-
 import json
 import math
 from collections.abc import Iterator
@@ -67,7 +65,7 @@ def check_video(path: Path, limits: Limits) -> None:
         raise InputError(f"{path}: not a video that can be read; use MP4, WebM, MOV, MKV or AVI") from error
     with container:
         for stream in container.streams.video:
-            context = stream.codec_context  # None if the codec is unknown, which `open_frames` reports
+            context = stream.cctx  # None if the codec is unknown, which `open_frames` reports
             if context is not None and not 0 < context.width * context.height <= limits.pixels:
                 raise _too_many_pixels(path, limits)
 

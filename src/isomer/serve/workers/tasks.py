@@ -14,8 +14,6 @@ The folder of a job has
 Other files are those of format 1, which stay as they were.
 """
 
-from __future__ import annotations
-
 import itertools
 from dataclasses import replace
 from functools import lru_cache

@@ -3,8 +3,6 @@
 `concurrent.futures` cannot end a single task, and gives up when a process dies.
 """
 
-from __future__ import annotations
-
 import asyncio
 import multiprocessing
 import os

@@ -6,8 +6,6 @@ HarfBuzz needs the level of each character. Of `python-bidi`, the compiled part 
 part in Python pairs no brackets: within Hebrew, it turns "abc (d)" into "(abc (d".
 """
 
-from __future__ import annotations
-
 import unicodedata
 from collections.abc import Iterator, Sequence
 from itertools import groupby

@@ -1,7 +1,5 @@
 """A block of centered lines: where its letters are, and its image with a rim and a shadow."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from itertools import pairwise
 from pathlib import Path

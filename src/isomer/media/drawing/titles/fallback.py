@@ -1,7 +1,5 @@
 """Choose a font for each character: the title's own if it has the character, or else the best installed one."""
 
-from __future__ import annotations
-
 import sys
 import unicodedata
 from collections.abc import Iterable, Sequence

@@ -1,7 +1,5 @@
 """Break a paragraph into lines, at the places that Unicode's rules allow (UAX #14)."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable
 from itertools import pairwise

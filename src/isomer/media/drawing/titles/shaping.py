@@ -1,7 +1,5 @@
 """Turn a line of text into glyphs, and draw them. HarfBuzz does both, in the same way on all systems."""
 
-from __future__ import annotations
-
 from functools import cache
 from itertools import groupby
 from pathlib import Path

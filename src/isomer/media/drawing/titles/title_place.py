@@ -1,7 +1,5 @@
 """Rate the places of a title: it has to be readable in every frame, and should lie partly behind the object."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 import cv2

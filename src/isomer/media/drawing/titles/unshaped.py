@@ -1,7 +1,5 @@
 """Letters by Pillow, for Windows on Arm, where HarfBuzz has no wheel: one font, and no scripts that need shaping."""
 
-from __future__ import annotations
-
 import unicodedata
 from pathlib import Path
 
@@ -27,7 +25,7 @@ class UnshapedLettering:
     def __init__(self, text: str, file: str | Path) -> None:
         try:
             self._font = ImageFont.truetype(str(file), _EM, layout_engine=ImageFont.Layout.BASIC)
-        except (OSError, ValueError):
+        except OSError, ValueError:
             raise ArgumentError("title_font", file, "not a font that can be read; give a TTF or OTF file") from None
         unknown = bytes(self._font.getmask("\U0010ffff"))  # no font has this one
         for character in dict.fromkeys(_remove_invisible(text).replace(" ", "")):
