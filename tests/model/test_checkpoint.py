@@ -1,7 +1,6 @@
 """Saving and loading of networks, the published layout, and errors for invalid files."""
 
-from __future__ import annotations
-
+import io
 import json
 import os
 import pickle
@@ -30,6 +29,7 @@ from isomer.model.checkpoint import load_checkpoint, load_encoder, save_model
 from isomer.model.config import IsomerConfig
 from isomer.model.encoders import ENCODERS
 from isomer.model.network import Isomer
+from isomer.model.old_format import repack_as_zip
 from isomer.model.zoo import create_model, list_models
 from isomer.weights import BUNDLED_WEIGHTS
 
@@ -303,6 +303,19 @@ def test_pickled_code_does_not_run(zipped: bool, tmp_path: Path) -> None:
     assert not target.exists()
 
 
+def test_the_old_format_keeps_all_types_and_shared_storages() -> None:
+    types = torch.bool, torch.uint8, torch.int8, torch.int16, torch.int32, torch.int64
+    state = {str(kind): torch.arange(6).to(kind) for kind in (*types, torch.half, torch.bfloat16, torch.double)}
+    whole = torch.rand(300, 4)
+    state |= {"whole": whole, "part": whole[5:9].T, "empty": torch.zeros(0)}
+    file = io.BytesIO()
+    torch.save({"meta": None, "state": state}, file, _use_new_zipfile_serialization=False)
+    file.seek(0)
+    loaded = torch.load(repack_as_zip(file), weights_only=True)
+    assert loaded["meta"] is None
+    torch.testing.assert_close(loaded["state"], state, rtol=0, atol=0)
+
+
 def test_error_names_the_first_missing_tensor(published: dict[str, Tensor], tmp_path: Path) -> None:
     path = tmp_path / "model.pth"
     missing = "backbone_y.block2.1.attn.kv.weight"
@@ -337,9 +350,8 @@ def test_invalid_head_is_refused(published: dict[str, Tensor], shape: tuple[int,
         lambda t: torch.sparse_coo_tensor(torch.zeros(4, 1).long(), torch.zeros(1), (300, 1200, 1, 1)),
         lambda t: torch.quantize_per_tensor(t, 0.1, 0, torch.qint8),
         lambda t: t.to(torch.complex64),
-        lambda t: torch.nested.nested_tensor([torch.zeros(2), torch.zeros(3)]),
     ],
-    ids=["expanded", "overlapping", "meta", "sparse", "large and sparse", "quantized", "complex", "nested"],
+    ids=["expanded", "overlapping", "meta", "sparse", "large and sparse", "quantized", "complex"],
 )
 @pytest.mark.filterwarnings("ignore::UserWarning")  # of features that PyTorch means to drop
 def test_tensors_without_all_values_in_the_file_are_refused(

@@ -3,8 +3,6 @@
 Nothing is loaded partially: a file contains every tensor of the network in its shape, or is refused.
 """
 
-from __future__ import annotations
-
 import json
 import pickle
 import re
@@ -25,6 +23,7 @@ from isomer.model.card import read_metadata
 from isomer.model.config import EncoderName, IsomerConfig
 from isomer.model.encoders import Encoder
 from isomer.model.network import Isomer
+from isomer.model.old_format import repack_as_zip
 from isomer.system.files import atomic_path, report_write_errors
 from isomer.system.stored_formats import CHECKPOINT, made_later
 from isomer.weights.metadata import HEADER
@@ -170,7 +169,8 @@ def _read_pickle(path: Path, remedy: str) -> dict[str, Any]:
         _check_zip(path)
         with warnings.catch_warnings(), torch.serialization.safe_globals(_NUMPY_NUMBERS), path.open("rb") as file:
             warnings.simplefilter("ignore")  # on other pickles, which are refused below
-            content = torch.load(file, map_location="cpu", weights_only=True)
+            archive = file if file.peek(2).startswith(b"PK") else repack_as_zip(file)
+            content = torch.load(archive, map_location="cpu", weights_only=True)
     except InputError:
         raise
     except Exception as error:  # a damaged pickle may raise anything
