@@ -1,7 +1,5 @@
 """Audio in written videos: complete, in sync with the frames, and copied where possible."""
 
-from __future__ import annotations
-
 import warnings
 from collections.abc import Sequence
 from fractions import Fraction
@@ -62,9 +60,10 @@ def write_video(
     """
     with av.open(str(path), "w") as file:
         video = file.add_stream("libx264", rate=25, options={"preset": "ultrafast"})
-        video.width, video.height, video.pix_fmt = *SIZE, "yuv420p"
-        video.codec_context.time_base = Fraction(1, 1000)
-        tracks = [file.add_stream(codec, rate=rate, layout=layout, format=SAMPLE_FORMATS[codec]) for layout in layouts]
+        video.cctx.width, video.cctx.height, video.cctx.pix_fmt = *SIZE, "yuv420p"
+        video.cctx.time_base = Fraction(1, 1000)
+        settings = {"format": SAMPLE_FORMATS[codec], "options": {"aac_coder": "fast"} if codec == "aac" else {}}
+        tracks = [file.add_stream(codec, rate=rate, layout=layout, **settings) for layout in layouts]
         for track_index, track in enumerate(tracks):
             track.disposition = int(track_index == default)
         for time in times:
@@ -75,12 +74,12 @@ def write_video(
             file.mux(video.encode(picture))
         file.mux(video.encode(None))
         for track_index, track in enumerate(tracks):
-            channels = len(track.layout.channels)
+            channels = len(track.cctx.layout.channels)
             for start, end in spans:
                 wave = beeps(events, start, end, channels, rate) * (track_index == default)
                 for position in range(0, wave.shape[1], 960):
                     block = wave[:, position : position + 960]
-                    frame = audio_frame(block, SAMPLE_FORMATS[codec], track.layout.name, rate)
+                    frame = audio_frame(block, SAMPLE_FORMATS[codec], track.cctx.layout.name, rate)
                     frame.pts = round((start + offset) * rate) + position
                     frame.time_base = Fraction(1, rate)
                     file.mux(track.encode(frame))
@@ -165,7 +164,7 @@ def test_audio_is_in_sync(tmp_path: Path, suffix: str, container: str, codec: st
     with av.open(str(path)) as file:
         (audio_stream,) = file.streams.audio
         assert float(file.duration / av.time_base) == pytest.approx(2, abs=0.1)
-        assert len(audio_stream.layout.channels) == 1
+        assert len(audio_stream.cctx.layout.channels) == 1
 
 
 @pytest.mark.parametrize(
@@ -189,7 +188,7 @@ def test_audio_is_copied_where_the_container_takes_it(tmp_path: Path, suffix: st
     video = write_video(tmp_path / "clip.mkv", [0.4], frame_times(0.2), codec=codec)
     path = write(video, suffix)
     with av.open(str(video)) as before, av.open(str(path)) as after:
-        assert after.streams.audio[0].codec_context.codec.canonical_name == expected
+        assert after.streams.audio[0].cctx.codec.canonical_name == expected
         if codec.endswith(expected):
             original, copied = (b"".join(map(bytes, file.demux(audio=0))) for file in (before, after))
             assert original.endswith(copied)
@@ -233,7 +232,7 @@ def test_the_number_of_channels_is_kept(tmp_path: Path, suffix: str, layout: str
         write_video(tmp_path / "clip.mkv", [0.4], frame_times(0.2), codec="pcm_s16le", layouts=[layout]), suffix
     )
     with av.open(str(path)) as file:
-        assert file.streams.audio[0].layout.nb_channels == av.AudioLayout(layout).nb_channels
+        assert file.streams.audio[0].cctx.layout.nb_channels == av.AudioLayout(layout).nb_channels
     assert_in_sync(path, [0.4])
 
 
@@ -248,7 +247,7 @@ def test_channels_may_have_another_order(tmp_path: Path, suffix: str) -> None:
     assert usual_layout in data
     video.write_bytes(data.replace(usual_layout, other_layout))
     with av.open(str(write(video, suffix))) as file:
-        assert file.streams.audio[0].channels == 8
+        assert file.streams.audio[0].cctx.channels == 8
 
 
 @pytest.mark.parametrize("suffix", FORMAT_BY_SUFFIX)
@@ -258,6 +257,12 @@ def test_audio_of_any_sample_rate_is_in_sync(tmp_path: Path, suffix: str, codec:
     assert_in_sync(path, [0.4, 1.2], tolerance=0.005)
 
 
+def test_sound_after_long_silence_is_encoded(tmp_path: Path) -> None:
+    """The default coder of AAC in FFmpeg 9.1 never ends on it."""
+    video = write_video(tmp_path / "clip.mkv", [0.6, 1.2], frame_times(0.2), codec="pcm_s16le", rate=24_000)
+    assert_in_sync(write(video, ".mp4"), [0.6, 1.2], tolerance=0.005)
+
+
 def test_only_the_default_audio_track_is_kept(tmp_path: Path) -> None:
     video = write_video(
         tmp_path / "clip.mkv", [0.4], frame_times(0.04), layouts=["stereo", "mono", "stereo"], default=1
@@ -265,7 +270,7 @@ def test_only_the_default_audio_track_is_kept(tmp_path: Path) -> None:
     with pytest.warns(UserWarning, match="only audio track 2 of 3"):
         path = write(video, ".mp4")
     with av.open(str(path)) as file:
-        assert [track.layout.name for track in file.streams.audio] == ["mono"]
+        assert [track.cctx.layout.name for track in file.streams.audio] == ["mono"]
     assert_in_sync(path, [0.4])
 
 
@@ -366,8 +371,8 @@ def test_webm_takes_audio_of_any_layout(tmp_path: Path, layout: str) -> None:
     clip = tmp_path / "clip.mkv"
     with av.open(str(clip), "w") as file:
         video, audio = file.add_stream("libx264", rate=25), file.add_stream("pcm_s16le", rate=48_000, layout=layout)
-        video.width, video.height, video.pix_fmt = 64, 48, "yuv420p"
-        channels = len(audio.layout.channels)
+        video.cctx.width, video.cctx.height, video.cctx.pix_fmt = 64, 48, "yuv420p"
+        channels = len(audio.cctx.layout.channels)
         for index in range(4):
             picture = av.VideoFrame.from_ndarray(np.full((48, 64, 3), 60 * index, np.uint8), "rgb24")
             file.mux(video.encode(picture.reformat(format="yuv420p")))
@@ -380,4 +385,4 @@ def test_webm_takes_audio_of_any_layout(tmp_path: Path, layout: str) -> None:
         for frame in source:
             writer.write(SegmentedFrame.from_frame(frame, np.ones((48, 64), np.float32)))
     with av.open(str(tmp_path / "out.webm")) as file:
-        assert len(file.streams.audio[0].layout.channels) == channels
+        assert len(file.streams.audio[0].cctx.layout.channels) == channels

@@ -1,5 +1,3 @@
-from __future__ import annotations
-
 from collections.abc import Iterator
 from fractions import Fraction
 from pathlib import Path
@@ -85,8 +83,9 @@ def test_an_excerpt_has_its_own_audio(tmp_path: Path) -> None:
     samples = np.zeros((1, 3 * RATE), np.float32)
     samples[0, RATE : 2 * RATE] = np.sin(np.arange(RATE) * 0.2)
     with av.open(str(tmp_path / "clip.mp4"), "w") as file:
-        video, audio = file.add_stream("libx264", rate=10), file.add_stream("aac", rate=RATE, layout="mono")
-        video.width, video.height, video.pix_fmt = 64, 64, "yuv420p"
+        video = file.add_stream("libx264", rate=10)
+        audio = file.add_stream("aac", rate=RATE, layout="mono", options={"aac_coder": "fast"})  # the default hangs
+        video.cctx.width, video.cctx.height, video.cctx.pix_fmt = 64, 64, "yuv420p"
         for level in range(30):
             file.mux(video.encode(av.VideoFrame.from_ndarray(np.full((64, 64, 3), 8 * level, np.uint8), "rgb24")))
         audio_frame = av.AudioFrame.from_ndarray(samples, "fltp", "mono")
@@ -102,6 +101,6 @@ def test_an_excerpt_has_its_own_audio(tmp_path: Path) -> None:
             assert [frame.time for frame in file.decode(video=0)] == pytest.approx([i / 10 for i in range(10)])
         with av.open(str(tmp_path / name)) as file:
             output_samples = np.concatenate([frame.to_ndarray()[0] for frame in file.decode(audio=0)])
-            rate = file.streams.audio[0].rate
+            rate = file.streams.audio[0].cctx.rate
         assert len(output_samples) / rate == pytest.approx(1, abs=0.15)
         assert np.abs(output_samples[rate // 5 : rate * 4 // 5]).max() > 0.5

@@ -1,17 +1,15 @@
 """Writing of audio into videos."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import ExitStack, suppress
 from dataclasses import dataclass
 from fractions import Fraction
+from typing import Any
 
 import av
 from av import AudioFrame, AudioResampler, AudioStream, Packet
 from av.container import OutputContainer
 from av.filter import Graph
-from av.stream import Stream
 
 from isomer.media.reading.audio import AudioSource, DecodedPacket
 
@@ -47,17 +45,17 @@ class AudioWriter:
     ) -> None:
         self._container = container
         source, packets = resources.enter_context(audio.open())
-        codec = source.codec_context.codec.canonical_name
+        codec = source.cctx.codec.canonical_name
         is_rare = codec == "mp3" and audio.rate < _MIN_MP3_RATE
         # AAC of broadcasts has its settings in its packets, and the header in a pipe cannot be completed later.
-        lacks_header = is_piped and codec == "aac" and not source.codec_context.extradata
+        lacks_header = is_piped and codec == "aac" and not source.cctx.extradata
         if codec in audio_format.copied and not (is_rare or lacks_header):
             self._stream = container.add_stream_from_template(source)
             self._packets = self._copy(packets, audio_format.may_precede)
         else:
             self._stream = _add_encoder(container, audio_format, codec, audio)
             self._packets = self._encode(packets)
-        self._next: Packet[Stream] | None = None
+        self._next: Packet[Any] | None = None
 
     def write(self, until: float) -> None:
         """Write the audio up to a time of the video, in seconds."""
@@ -67,7 +65,7 @@ class AudioWriter:
             packet = next(self._packets, None)
         self._next = packet
 
-    def _copy(self, packets: Iterator[DecodedPacket], may_precede: bool) -> Iterator[Packet[Stream]]:
+    def _copy(self, packets: Iterator[DecodedPacket], may_precede: bool) -> Iterator[Packet[Any]]:
         last = None
         for packet, _ in packets:
             if packet is None or packet.pts is None:
@@ -78,8 +76,9 @@ class AudioWriter:
                 packet.stream = self._stream
                 yield packet
 
-    def _encode(self, packets: Iterator[DecodedPacket]) -> Iterator[Packet[Stream]]:
-        context = self._stream.codec_context
+    def _encode(self, packets: Iterator[DecodedPacket]) -> Iterator[Packet[Any]]:
+        context = self._stream.cctx
+        assert context.format is not None
         decoded = (frame for _, frames in packets for frame in frames)
         for frame in _resample(decoded, context.sample_rate, context.layout.name, context.format.name):
             yield from self._stream.encode(frame)
@@ -94,9 +93,11 @@ def _add_encoder(container: OutputContainer, audio_format: AudioFormat, codec: s
     layouts = _OPUS_LAYOUTS if encoder == "libopus" else _LAYOUTS
     stream = container.add_stream(encoder, rate=rate, layout=layouts.get(audio.channels, "stereo"))
     assert isinstance(stream, AudioStream)
+    if encoder == "aac":  # in FFmpeg 9.1, the other coders can loop forever where sound follows silence
+        stream.cctx.options = {"aac_coder": "fast"}
     if not keeps_codec:
-        stream.format = audio_format.sample_format
-        stream.bit_rate = _BITS_PER_CHANNEL * len(stream.layout.channels)
+        stream.cctx.format = audio_format.sample_format
+        stream.cctx.bit_rate = _BITS_PER_CHANNEL * len(stream.cctx.layout.channels)
     return stream
 
 
