@@ -16,9 +16,11 @@ if __name__ == "__main__":
     with av.open(video) as reader, av.open(output, "w") as writer, SelfieSegmentation() as model:
         source = reader.streams.video[0]
         stream = writer.add_stream("libx264", source.average_rate, options={"preset": "superfast", "crf": "21"})
-        stream.width, stream.height = source.width, source.height
-        source.thread_type = stream.thread_type = "AUTO"
-        background = cv2.cvtColor(cv2.resize(cv2.imread(photo), (source.width, source.height)), cv2.COLOR_BGR2RGB)
+        stream.cctx.width, stream.cctx.height = source.cctx.width, source.cctx.height
+        source.cctx.thread_type = stream.cctx.thread_type = "AUTO"
+        background = cv2.cvtColor(
+            cv2.resize(cv2.imread(photo), (source.cctx.width, source.cctx.height)), cv2.COLOR_BGR2RGB
+        )
         for frame in reader.decode(source):
             image = frame.to_ndarray(format="rgb24")
             alpha = model.process(image).segmentation_mask
