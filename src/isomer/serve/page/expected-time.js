@@ -2,7 +2,7 @@
 
 import { listVideos } from "./saved-videos.js";
 
-const RELATIVE_TIME = { fast: 0.6, default: 1, best: 4 }; // from the table of qualities in the README
+const RELATIVE_TIME = { fast: 0.4, default: 1, best: 4.7 }; // from the table of qualities in the README
 const USUAL = { quality: "default", framesPerSecond: 5, firstSeconds: 30 };
 
 /**
