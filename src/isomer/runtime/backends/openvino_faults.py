@@ -1,4 +1,4 @@
-"""Ways around faults of OpenVINO with which SAM 2 is wrong or does not compile. They change no value."""
+"""Ways around faults of OpenVINO with which networks are wrong or do not compile. They change no value."""
 
 from itertools import permutations
 
@@ -14,11 +14,13 @@ def remove_endless_limits(model: ov.Model) -> ov.Model:
 
     OpenVINO 2025.4, the last version for Macs with an Intel processor, cuts that number to 32 bits, which gives -1.
     """
-    for limit in model.get_ordered_ops():
-        if limit.get_type_name() == "Minimum":
-            for bound, value in permutations(limit.input_values()):
+    for node in model.get_ordered_ops():
+        if node.get_type_name() == "Loop":
+            remove_endless_limits(node.get_function())
+        elif node.get_type_name() == "Minimum":
+            for bound, value in permutations(node.input_values()):
                 if bound.get_node().get_type_name() == "Constant" and np.all(bound.get_node().data == _NO_LIMIT):
-                    limit.output(0).replace(value)
+                    node.output(0).replace(value)
     return model
 
 
