@@ -22,6 +22,7 @@ from stand_ins.web import (
     publish_network,
     set_hub_endpoint,
     set_hub_offline,
+    set_hub_timeouts,
     use_certificate_store_of_python,
     use_hub_home,
     verify_certificates_like_python_313,
@@ -101,6 +102,11 @@ def hub(cache, tmp_path, monkeypatch):
         yield server
         close_session()
         server.shutdown()
+
+
+def test_a_timeout_may_be_as_good_as_endless(hub):
+    set_hub_timeouts(10**10)
+    assert fetch_weights(FILE)[1] == CONTENT
 
 
 def test_offline_mode_uses_the_cache_only(hub):

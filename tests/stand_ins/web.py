@@ -86,6 +86,11 @@ def set_hub_offline(is_offline: bool) -> None:
     replace_in_place(f"{_HUB_SETTINGS}.HF_HUB_OFFLINE", is_offline)
 
 
+def set_hub_timeouts(seconds: int) -> None:
+    for name in "HF_HUB_ETAG_TIMEOUT", "HF_HUB_DOWNLOAD_TIMEOUT":
+        replace_in_place(f"{_HUB_SETTINGS}.{name}", seconds)
+
+
 def publish_network(name: str, weights: object, *graphs: Path) -> None:
     """Pretend that the package has a network whose weights are a file on the Hub."""
     from isomer.weights import NETWORKS, NetworkSpec

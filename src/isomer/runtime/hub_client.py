@@ -24,6 +24,8 @@ _SETTINGS = {
     "HF_HUB_DISABLE_XET": True,  # which has its own connections, certificates and reports
     "DOWNLOAD_CHUNK_SIZE": 2**16,  # bytes that are lost at most if the line drops
 }
+_TIMEOUTS = "HF_HUB_ETAG_TIMEOUT", "HF_HUB_DOWNLOAD_TIMEOUT"
+_MAX_TIMEOUT = 24 * 3600  # seconds; people set billions to mean "never", which overflows in HTTPX
 _PROXY_REMEDY = "check the proxy and its login in HTTPS_PROXY"
 _STATUS_REMEDIES = {401: "check HF_TOKEN, or set HF_HUB_DISABLE_IMPLICIT_TOKEN=1", 407: _PROXY_REMEDY}
 
@@ -64,10 +66,11 @@ def _configure_client() -> Iterator[None]:
         lambda: httpx2.Client(verify=create_tls_context(), event_hooks=hooks, follow_redirects=True, timeout=None)
     )
     logger = logging.getLogger("huggingface_hub")
+    timeouts = {name: min(getattr(constants, name), _MAX_TIMEOUT) for name in _TIMEOUTS}
     with ExitStack() as restore:
         restore.callback(logger.setLevel, logger.level)
         logger.setLevel(logging.CRITICAL)
-        for name, value in _SETTINGS.items():
+        for name, value in (_SETTINGS | timeouts).items():
             restore.callback(setattr, constants, name, getattr(constants, name))
             setattr(constants, name, value)
         yield
