@@ -108,7 +108,7 @@ def test_a_crop_is_chosen_by_dragging_a_box(
     video = tmp_path / "clip.mp4"
     with av.open(str(clip)) as source, av.open(str(video), "w") as target:
         stream = target.add_stream_from_template(source.streams.video[0])
-        stream.sample_aspect_ratio = Fraction(aspect)  # of a pixel; the server counts pixels
+        stream.cctx.sample_aspect_ratio = Fraction(aspect)  # of a pixel; the server counts pixels
         for packet in source.demux(video=0):
             if packet.dts is not None:
                 packet.stream = stream
