@@ -111,13 +111,13 @@ def test_the_reference_is_that_of_the_code() -> None:
 
 
 def test_the_reference_has_every_function_and_class_that_the_manual_shows() -> None:
-    """That includes the manual of 0.7.0. The pages for contributors and for upgrading may name internal ones."""
+    """That includes the manual of 0.8.0. The pages for contributors and for upgrading may name internal ones."""
     pytest.importorskip("huggingface_hub")
     pytest.importorskip("torch")
     reference = runpy.run_path(str(ROOT / "docs" / "reference.py"))
     public = [resolve_name(name) for name in (*reference["API"], *reference["FURTHER_NAMES"])]
     files = [page for page in PAGES if page not in ("docs/api.md", "docs/design.md", "docs/upgrading.md")]
-    files += ["examples/quickstart.ipynb", "tests/compat/manual_0_7_0.txt"]
+    files += ["examples/quickstart.ipynb", "tests/compat/manual_0_8_0.txt"]
     text = "".join((ROOT / file).read_text(encoding="utf-8") for file in files)
     names = set(re.findall(r"(?<![\w./])isomer(?:\.\w+)+", text))
     for module, imported in re.findall(r"from (isomer[\w.]*) import ([\w, ]+)", text):

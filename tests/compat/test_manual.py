@@ -1,4 +1,4 @@
-"""The names, arguments, flags and routes that the manual of version 0.7.0 shows, which `manual_0_7_0.txt` lists."""
+"""The names, arguments, flags and routes that the manual of version 0.8.0 shows, which `manual_0_8_0.txt` lists."""
 
 import argparse
 import inspect
@@ -12,20 +12,12 @@ from isomer.cli.main import build_parser
 from isomer.errors import MissingPackageError
 from isomer.options import VideoOptions
 
-LINES = Path(__file__).with_name("manual_0_7_0.txt").read_text(encoding="utf-8").splitlines()
+LINES = Path(__file__).with_name("manual_0_8_0.txt").read_text(encoding="utf-8").splitlines()
 NAMES = [line for line in LINES if line.startswith("isomer.")]
 COMMANDS = [line.removeprefix("isomer ") for line in LINES if line.startswith("isomer ")]
 ROUTES = [line for line in LINES if re.match("[A-Z]+ /", line)]
 
-REMOVED = {
-    "passes",
-    "--passes",
-    "appearance",
-    "--appearance",
-    "Correction.holds",
-    "Correction.detail",
-    "Correction.follows",
-}
+REMOVED: set[str] = set()
 """Arguments and flags that are gone; the changelog has an upgrade step for each."""
 
 

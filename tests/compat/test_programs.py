@@ -1,4 +1,4 @@
-"""Programs that follow the manual of version 0.7.0, each run as its author would, with the installed project."""
+"""Programs that follow the manual of version 0.8.0, each run as its author would, with the installed project."""
 
 import os
 import re

@@ -164,6 +164,20 @@ def test_format_3_gives_its_masks_after_each_undo(tmp_path: Path) -> None:
             add_corrections(project, undo=True)
 
 
+def test_a_project_of_0_8_0_gives_its_masks_and_ids_after_each_undo(tmp_path: Path) -> None:
+    """It has a click with a range, a removed object, and a painted mask."""
+    project = copy_project("r10/project/cars.isomer.json", tmp_path)
+    with open_project(project) as opened:
+        assert_same_corrections(opened.results.corrections, json.loads(project.read_bytes())["corrections"])
+    for remaining in 3, 2, 1, 0:
+        expected = read_released_masks(f"r10/masks/project_{remaining}.png")
+        actual = write_masks(project, "palette", objects=True, edges="map")
+        assert min(map(iou, actual > 0, expected > 0, strict=False)) > 0.99, f"{remaining} corrections"
+        assert (actual == expected)[(actual > 0) & (expected > 0)].mean() > 0.995, f"{remaining} corrections"
+        if remaining:
+            add_corrections(project, undo=True)
+
+
 @pytest.mark.heavy
 def test_format_3_has_what_it_takes_to_follow_a_correction_further(tmp_path: Path) -> None:
     project = copy_project("r9/project/cars.isomer.json", tmp_path)

@@ -86,6 +86,27 @@ def test_such_a_batch_keeps_its_finished_videos_and_warns_once(color_network, tm
     assert (summary.skipped, summary.warnings) == (2, ())
 
 
+def test_a_batch_of_0_8_0_goes_on_with_its_settings_and_its_outputs(color_network, tmp_path: Path) -> None:
+    """The first of its two videos is finished."""
+    output = Path(shutil.copytree(STORED / "r10/stopped", tmp_path / "stopped"))
+    (tmp_path / "videos").mkdir()
+    videos = [Path(shutil.copy(STORED / "r10/cars.mp4", tmp_path / "videos" / name)) for name in ("a.mp4", "b.mp4")]
+    manifest = output / "manifest.json"
+    content = json.loads(manifest.read_bytes())
+    for video, record in zip(videos, list(content["videos"].values()), strict=True):
+        outputs = [str(output / Path(path).name) for path in record["outputs"]]
+        content["videos"][str(video)] = record | {"outputs": outputs}
+    manifest.write_text(json.dumps(content))
+    with pytest.raises(InputError, match="use another folder"):
+        segment_batch(videos, output, BatchOptions(formats=["masks", "mask"], threshold=0.4))
+    for video in videos:  # one at a time, so that no workers are started
+        summary = segment_batch([video], output, BatchOptions(formats=["masks", "mask"]))
+        assert (summary.done + summary.skipped, summary.failed, summary.warnings) == (1, 0, ())
+    assert read_settings(manifest).items() >= content["settings"].items()
+    assert [len(list(output.glob(f"{name}_masks/*.png"))) for name in "ab"] == [6, 6]
+    assert sorted(path.name for path in output.glob("*.mp4")) == ["a_mask.mp4", "b_mask.mp4"]
+
+
 @pytest.mark.parametrize(
     ("given", "stored"),
     [

@@ -12,7 +12,7 @@ from isomer.cli.main import main
 from isomer.errors import ArgumentError
 from isomer.options import QUALITY_PRESETS, VideoOptions
 from isomer.options.option_group import get_options
-from isomer.weights import NETWORKS, REMOVED_HELPERS, REMOVED_MODELS
+from isomer.weights import NETWORKS, REMOVED_MODELS
 
 torch = pytest.importorskip("torch", reason="needs PyTorch")
 
@@ -82,9 +82,3 @@ def test_a_removed_model_gets_the_way_to_its_checkpoint(
     (line,) = capsys.readouterr().err.splitlines()
     assert f"version 0.7.0 and give that file: --model {name}.safetensors" in line
     assert not list(tmp_path.iterdir())
-
-
-@pytest.mark.parametrize("name", REMOVED_HELPERS)
-def test_the_other_removed_networks_are_said_to_be_needless(name: str, capsys) -> None:
-    assert main(["models", name]) == 2
-    assert "came with version 0.7.0, and is no longer needed" in capsys.readouterr().err

@@ -1,5 +1,6 @@
 """Jobs that releases have stored open with their maps, objects and corrections."""
 
+import io
 import json
 import shutil
 import zipfile
@@ -8,7 +9,7 @@ from pathlib import Path
 import numpy as np
 import pytest
 from PIL import Image
-from serving import Start, masks, wait
+from serving import Start, decode_video, masks, wait
 from stand_ins.workers import segment_bright
 
 from isomer.masks import iou
@@ -83,6 +84,30 @@ def test_a_job_gives_its_masks_after_each_redo_and_undo(name: str, prefix: str, 
         check(count)
         assert client.delete(f"{address}/corrections/last").is_success
     check(0)
+
+
+def test_a_job_of_0_8_0_has_its_look_its_upload_and_its_corrected_masks(start: Start, tmp_path: Path) -> None:
+    """The page has stored it with a click, a color, a title, an outline and an uploaded picture."""
+    folder = copy_job("r10/jobs", tmp_path)
+    record, address = json.loads((folder / "job.json").read_bytes()), f"/v1/jobs/{folder.name}"
+    [download] = folder.glob("outputs/*/*/composite.mp4")
+    released = np.array(decode_video(download.read_bytes()), float)
+    shutil.rmtree(folder / "outputs")  # so that they are made again
+    client = start()
+    job = client.get(address).json()
+    look = job["settings"]
+    assert look == record["settings"]
+    [correction] = job["corrections"]
+    assert correction.items() >= record["corrections"][0].items()
+
+    expected = np.array(Image.open(STORED / "r10/masks/job.png")).reshape(-1, 180, 320)
+    assert min(map(iou, masks(client, job, edges="map") > 0, expected, strict=False)) > 0.99
+    upload = client.get(f"{address}/backgrounds/{look['background-id'].removeprefix('upload:')}")
+    assert Image.open(io.BytesIO(upload.content)).size == (64, 36)
+    outline = f"{look['outline-color']}:{look['outline-width']}"
+    layers = {"background": look["color"], "title": look["title"], "outline": outline}
+    composite = decode_video(client.get(f"{address}/results/composite", params=layers).content)
+    assert np.abs(composite - released).mean() < 3
 
 
 def test_the_corrections_of_a_job_of_0_7_0_are_listed_limited_and_deleted(start: Start, tmp_path: Path) -> None:

@@ -156,7 +156,6 @@ def _add_option(group: argparse._ArgumentGroup, name: str, option: Option) -> No
 
         action = add(flag, nargs="+", type=_check_format, choices=tuple(OUTPUT_FORMATS), metavar="F")
     elif option.kind is bool and option.default:
-        add(flag, action="store_true", help=argparse.SUPPRESS)
         action = add(f"--no-{flag[2:]}", action="store_false")
     elif option.kind is bool:
         action = add(flag, action="store_true")

@@ -7,7 +7,7 @@ OpenVINO and ONNX Runtime.
 from pathlib import Path
 
 from isomer.errors import InputError
-from isomer.weights import NETWORKS, REMOVED_HELPERS, REMOVED_MODELS
+from isomer.weights import NETWORKS, REMOVED_MODELS
 from isomer.weights.metadata import GRAPHS
 
 CHECKPOINTS = (".safetensors", ".pth", ".pth.tar", ".pt", ".ckpt")
@@ -44,5 +44,3 @@ def refuse_removed(name: str) -> None:
             f"{name}: no longer comes with Isomer, as it rules out paid work; use the default model, or copy its "
             f"checkpoint from isomer/weights of version 0.7.0 and give that file: model={name}.safetensors"
         )
-    if name in REMOVED_HELPERS:
-        raise InputError(f"{name}: came with version 0.7.0, and is no longer needed; isomer models lists the networks")

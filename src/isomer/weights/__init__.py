@@ -11,8 +11,6 @@ DEFAULT_MODEL = "isomer_dinov2"
 """The main network, unless a user names another."""
 REMOVED_MODELS = ("isomer_efficientnet_lite0", "isomer_mobilenet_v2")
 """Main networks whose weights came with version 0.7.0. Their checkpoints still load from a file."""
-REMOVED_HELPERS = ("appearance", "corrections", "detail", "edges_former")
-"""Other networks of that version, for which there is no use any more."""
 FREE_LICENSES = ("Apache-2.0", "BSD-2-Clause", "BSD-3-Clause", "CC-BY-4.0", "CC0-1.0", "MIT")
 """Licenses of a model that are known to allow paid work."""
 
