@@ -47,17 +47,30 @@ def test_a_click_answers_at_once_and_then_spreads_outward(erasing, tmp_path: Pat
 
 
 @pytest.mark.heavy
-def test_a_new_click_interrupts_the_one_before(erasing) -> None:
+def test_a_new_click_interrupts_the_preview(erasing) -> None:
     client, _, address = erasing
     client.post(f"{address}/corrections", json=CLICK)
     wait_until_reached(client, address, [[3, 5]])
     with ThreadPoolExecutor(1) as pool:
         preview = pool.submit(client.get, f"{address}/preview?interruptible=true")
         while not preview.done():  # a click that comes before the request does not interrupt it
-            client.post(f"{address}/corrections", json=CLICK | {"frame": 8})
-            wait_until_reached(client, address, [[7, 9]])
+            client.post(f"{address}/corrections", json=CLICK | {"frame": 5})
+            wait_until_reached(client, address, [[5, 5]])
             client.delete(f"{address}/corrections/last")
     assert preview.result().status_code == 204
+
+
+def test_a_click_waits_only_until_the_one_before_has_reached_its_frame(erasing, tmp_path: Path) -> None:
+    client, _, address = erasing
+    for _ in range(3):
+        assert client.post(f"{address}/corrections", json=CLICK).status_code == 201
+    with ThreadPoolExecutor(1) as pool:
+        far_click = pool.submit(client.post, f"{address}/corrections", json=CLICK | {"frame": 8})
+        while client.get(f"{address}/corrections").json()["corrections"][0]["changed"] != [[3, 5]]:
+            time.sleep(0.02)  # the server answers meanwhile
+        assert not far_click.done()
+        workers.release(tmp_path / "jobs")
+    assert len(far_click.result().json()["corrections"]) == 4
 
 
 def test_undo_and_redo_restore_the_masks_also_after_a_restart(erasing, start: Start, tmp_path: Path) -> None:

@@ -63,7 +63,7 @@ class Selector(Session):
     or to a new one. Undoing, deleting and limiting are those of the real session.
     """
 
-    _splits, _order = False, iter
+    _splits = False
     _sides: tuple[float, ...] = (0.16,)  # of the squares that a point may mean, as fractions of the frame
 
     def __init__(self, frames: Any, results: Results, options: VideoOptions) -> None:
@@ -76,7 +76,7 @@ class Selector(Session):
     def prepare(self, position: int) -> Iterator[None]:
         yield
 
-    def add(self, correction: Correction) -> int:
+    def _apply(self, correction: Correction) -> int:
         results, position = self.results, self.results.position_of(correction.frame)
         labels = results.labels[position]
         dropped = [int(labels[cell_at(point, labels.shape)]) for point in correction.remove]
@@ -84,24 +84,16 @@ class Selector(Session):
         clicked = [int(labels[cell_at(point, labels.shape)]) for point in points]
         new_id = 1 + max((obj.id for obj in results.objects.objects), default=0)
         object_id = correction.object_id or max(clicked, default=0) or new_id
-        self._restart()
-        begin_step(results, correction).targets = [{"is_whole": True, "dropped": dropped, "object_id": object_id}]
+        target = {"is_whole": True, "dropped": dropped, "object_id": object_id * (not dropped), "rest_id": 0}
+        begin_step(results, correction).targets = [target]
         self._change(len(results.corrections), position)
         commit_steps(results)
         return object_id
 
-    def _run(self) -> Iterator[int]:
-        for number in self._order(range(len(self.results.steps))):
-            if not (step := self.results.steps[number]).is_complete:
-                yield from self._spread(number)
-                step.is_complete = True
-                commit_steps(self.results)
-        self._restart()
-
-    def _spread(self, number: int) -> Iterator[int]:
+    def _spread(self, number: int) -> Iterator[tuple[int, bool]]:
         for position in list_range(self.results, number):
             self._change(number, position)
-            yield position
+            yield position, True
 
     def _change(self, number: int, position: int) -> None:
         before = self.results.at_step(number - 1)
@@ -129,8 +121,6 @@ class Selector(Session):
 class Eraser(Selector):
     """A session in which any correction empties its range. It spreads to three frames, then waits for `release`."""
 
-    _order = reversed  # or a new correction would wait behind the one before
-
     def list_meanings(self, frame: int, x: float, y: float, **_: bool) -> list[Mask]:
         return []
 
@@ -139,19 +129,19 @@ class Eraser(Selector):
             (self._frames.path.parent / f"prepared-{other}").touch()
             yield
 
-    def add(self, correction: Correction) -> int:
+    def _apply(self, correction: Correction) -> int:
         if correction.object_id == 99:
             raise InputError("number=99: no such object")
-        return super().add(correction)
+        return super()._apply(correction)
 
-    def _spread(self, number: int) -> Iterator[int]:
+    def _spread(self, number: int) -> Iterator[tuple[int, bool]]:
         clicked = self.results.corrections[number - 1].frame
         for count, position in enumerate(sorted(list_range(self.results, number), key=lambda n: abs(n - clicked))):
             while count == 3 and not (self._frames.path.parent.parent / "released").exists():
                 time.sleep(0.02)
-                yield clicked
+                yield clicked, True
             self._change(number, position)
-            yield position
+            yield position, True
 
     def _draw(self, step: Step, labels: Values) -> Values:
         return 0 * labels

@@ -11,7 +11,7 @@ from isomer.media.images.files import MAX_PIXELS
 RETIRED_KEYS = "holds", "follows", "detail"
 """Keys that stored corrections may have, and that have no effect."""
 
-OPTIONAL_KEYS = "redraw", "meaning", "brush", "select", "start", "end"
+OPTIONAL_KEYS = "redraw", "meaning", "brush", "select", "start", "end", "for_cover"
 """Keys that a stored correction has only if they differ from their defaults."""
 
 
@@ -47,6 +47,7 @@ class Correction:
             that object gets what is added even if another object has it.
         start: Index of the first frame that it may change; None to go back for as long as the flaw lasts.
         end: Index of the last frame that it may change; None to go on for as long as the flaw lasts.
+        for_cover: Whether it is made for an output that hides objects. Only then can it uncover anything there.
     """
 
     frame: int
@@ -61,11 +62,19 @@ class Correction:
     select: bool = False
     start: int | None = None
     end: int | None = None
+    for_cover: bool = False
 
     @property
     def changes_frame(self) -> bool:
         """Whether it has points, a box, a mask or a stroke."""
         return bool(self.add or self.remove or self.box or self.mask or self.brush)
+
+    @property
+    def is_empty_mask(self) -> bool:
+        """Whether it is only a mask without an object. That empties its frame, and those up to `start` and `end`."""
+        if not self.mask or self.add or self.remove or self.box:
+            return False
+        return not decode_rle(**self.mask).any()
 
     def includes(self, index: int) -> bool:
         """Return whether the frame with an index is within `start` and `end`."""
@@ -110,6 +119,7 @@ class Correction:
             select=bool(content.get("select")),
             start=_read_integer(content.get("start")),
             end=_read_integer(content.get("end")),
+            for_cover=content.get("for_cover") is True,
         )
         if correction.object_id is not None and not 1 <= correction.object_id <= 255:
             raise ValueError("object IDs must be 1 to 255")

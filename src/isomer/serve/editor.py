@@ -3,8 +3,8 @@
 import asyncio
 import json
 import logging
-from collections.abc import Callable
-from contextlib import suppress
+from collections.abc import AsyncIterator, Callable
+from contextlib import asynccontextmanager, suppress
 from dataclasses import dataclass, field
 from typing import Any
 
@@ -52,7 +52,7 @@ class Editor:
     async def add(self, job: Job, correction: dict[str, Any]) -> None:
         """Add a correction, as `isomer.serve.routes.corrections.receive_correction` returns it."""
         job.check_frame(correction["frame"])
-        async with self._turn:
+        async with self._take_turn_when(edit_tasks.has_reached, job, correction["frame"]):
             count = len(job.corrections)
             if count >= CORRECTIONS or len(json.dumps([*job.corrections, correction])) > CORRECTION_BYTES:
                 raise InputError(f"correction: the job has {count}, and takes no more; undo some")
@@ -81,14 +81,14 @@ class Editor:
 
     async def delete(self, job: Job, number: int) -> None:
         """Delete any correction, given its number from 1."""
-        async with self._turn:
+        async with self._take_turn_when(edit_tasks.is_finished_after, job, number):
             check_number(number, len(job.corrections))
             others = [*job.corrections[: number - 1], *job.corrections[number:]]
             await self._change(job, others, [], set(), is_revised=True)
 
     async def limit(self, job: Job, number: int, limits: dict[str, int | None]) -> None:
         """Change `start` or `end` of a correction, given its number from 1; None takes that limit away."""
-        async with self._turn:
+        async with self._take_turn_when(edit_tasks.is_finished_after, job, number):
             check_number(number, len(job.corrections))
             correction = {
                 key: value for key, value in (job.corrections[number - 1] | limits).items() if value is not None
@@ -118,7 +118,7 @@ class Editor:
         self, job: Job, frame: int, point: Point, remove: bool, select: bool
     ) -> list[edit_tasks.Outline]:
         """Return the outlines of the things that a click on a finished job may mean, the likeliest first."""
-        async with self._turn:
+        async with self._take_turn_when(edit_tasks.has_reached, job, frame):
             return list(await self._run(job, edit_tasks.outline_meanings, frame, point, remove, select))
 
     async def render_provisionally(self, job: Job, frame: int) -> bytes:
@@ -165,6 +165,17 @@ class Editor:
         for task in tasks:
             task.cancel()
         await asyncio.gather(*tasks, return_exceptions=True)
+
+    @asynccontextmanager
+    async def _take_turn_when(self, is_ready: Callable[..., bool], job: Job, argument: int) -> AsyncIterator[None]:
+        """Take the turn once the corrections have spread far enough. The session would do that in one long step."""
+        while True:
+            async with self._turn:
+                spread = self.get_spread(job) if job.state is JobState.done else None
+                if not spread or spread.is_complete or spread.error or await self._run(job, is_ready, argument):
+                    yield
+                    return
+            await asyncio.sleep(_POLL_SECONDS)
 
     async def _change(
         self,

@@ -129,6 +129,7 @@ def test_frames_are_final_only_once_the_last_of_two_unfinished_corrections_is_fo
 
 def test_lengthening_a_correction_that_cannot_be_followed_warns():
     session = open_flawed_session()
-    session.add(Correction(3, mask={"size": [1, 1], "counts": "1"}, start=3, end=3))
+    with pytest.warns(UserWarning, match="changes nothing"):
+        session.add(Correction(3, remove=((0.99, 0.01),), start=3, end=3))
     with pytest.warns(UserWarning, match="correction 1: has nothing to follow"):
         session.limit(1, 0, 7)

@@ -1,10 +1,12 @@
 """The range of a correction in a session: as long as its flaw, or as the user limits it; and deleting any of them."""
 
 from dataclasses import replace
+from itertools import islice
 
 import numpy as np
 import pytest
 from flawed_results import (
+    BODY,
     COUNT,
     NEIGHBOR,
     ON_PAW,
@@ -23,6 +25,7 @@ from isomer.objects.corrections import Correction
 
 ADD_PAW, REMOVE_SHADOW = Correction(3, add=(ON_PAW,)), Correction(5, remove=(ON_SHADOW,))
 REMOVE_NEIGHBOR = Correction(3, remove=((0.64, 0.5),))
+EMPTY = Correction(3, mask={"size": [1, 1], "counts": "1"})
 
 pytestmark = pytest.mark.usefixtures("color_sam")
 
@@ -60,6 +63,42 @@ def test_a_correction_ends_at_a_cut_even_if_its_range_goes_on():
 )
 def test_a_range_limits_every_kind_of_correction(correction, start, end, changed):
     assert correct(replace(correction, start=start, end=end)).list_changed_frames(1) == [changed]
+
+
+@pytest.mark.parametrize(
+    ("start", "end", "emptied"), [(None, None, [3]), (1, 6, [1, 2, 3, 4, 5, 6]), (2, None, [2, 3]), (None, 4, [3, 4])]
+)
+@pytest.mark.parametrize("is_limited_later", [False, True])
+def test_an_empty_mask_empties_its_range_also_beyond_a_cut(start, end, emptied, is_limited_later):
+    session = correct(REMOVE_SHADOW, EMPTY if is_limited_later else replace(EMPTY, start=start, end=end), cuts=[5])
+    session.limit(2, start, end)
+    assert [n for n, mask in enumerate(session.masks()) if not mask.any()] == emptied
+
+
+def test_an_empty_mask_of_one_object_leaves_the_other():
+    session = correct(replace(EMPTY, object_id=NEIGHBOR, start=2, end=4))
+    assert [list_frames_with(thing, session.results) for thing in (BODY, NEIGHBOR)] == [
+        [*range(COUNT)],
+        [0, 1, 5, 6, 7],
+    ]
+
+
+@pytest.mark.parametrize("then", [lambda session: None, lambda session: session.limit(1, 0, 7)])
+def test_a_correction_is_read_in_its_frame_as_the_earlier_ones_leave_it(then):
+    session = open_flawed_session()
+    session.add(replace(REMOVE_NEIGHBOR, frame=0))
+    session.add(Correction(7, add=REMOVE_NEIGHBOR.remove, start=5))
+    then(session)
+    session.finish()
+    assert list_frames_with(NEIGHBOR, session.results) == [5, 6, 7]
+
+
+def test_a_new_correction_does_not_make_the_one_before_begin_again():
+    session = open_flawed_session()
+    session.add(REMOVE_NEIGHBOR)
+    first = list(islice(session.track(), 4))
+    session.add(replace(ADD_PAW, start=3, end=3))
+    assert sorted([*first, *session.track()]) == [0, 1, 2, 4, 5, 6, 7]
 
 
 def test_a_correction_of_one_frame_tracks_nothing(color_sam):

@@ -1,5 +1,6 @@
 """Find the targets of a correction, and change its own frame."""
 
+import math
 import warnings
 from collections.abc import Iterator
 
@@ -9,16 +10,17 @@ from isomer.errors import InputError
 from isomer.masks import Mask, iou, to_logits
 from isomer.media.labels import MAX_ID, resize_labels
 from isomer.objects.corrections import Correction
-from isomer.objects.geometry import Point, cell_at, coverage, draw_box, draw_points, subtract
+from isomer.objects.geometry import Point, cell_at, coverage, distance_to, draw_box, draw_points, subtract
 from isomer.objects.rules import RULES
 from isomer.objects.tracking.outline import outline_box
-from isomer.pipeline.editing.drawing import create_patch, draw_flaw, draw_object, give_id, soften
+from isomer.pipeline.editing.drawing import create_patch, draw_flaw, draw_nothing, draw_object, give_id, soften
 from isomer.pipeline.editing.layers import SAME_OBJECT, Layers
 from isomer.pipeline.editing.marks import spare_marks
 from isomer.pipeline.editing.painting import is_painted, read_painted
 from isomer.pipeline.editing.parts import RIM, grow, split_flaws
 from isomer.pipeline.editing.target import Change, Target
 from isomer.pipeline.editing.workspace import Workspace
+from isomer.pipeline.results import Results
 from isomer.pipeline.results.history import add_patch, begin_step, commit_steps, drop_undone, undo_step
 from isomer.pipeline.results.patch import Patch
 
@@ -27,6 +29,7 @@ _MIN_WHOLE = 0.01  # area of a removed thing that is tracked as a whole object, 
 _NEGLIGIBLE = 0.05  # area of the flaws that a mask mends, as a fraction of the objects that it leaves out
 _MIN_FLAW = 0.25  # area of a painted flaw that is followed, as a fraction of the largest one of its mask
 _MAX_FLAWS = 4  # of a mask, that are followed
+_MAX_GAP = 0.5  # between an object and a part of it, as a fraction of the root of the object's area
 _CENSUS = 48  # stored maps of a shot that stand for all, so that a long one takes no longer to judge
 
 
@@ -53,6 +56,24 @@ def apply_correction(workspace: Workspace, correction: Correction) -> int:
     return next((target.object_id for target in targets if target.change is not Change.REMOVE), 0)
 
 
+def find_free_id(results: Results) -> int:
+    """Return the ID after all that any step has used, also one that has not reached all its frames."""
+    targets = [target for step in results.steps for target in step.targets or ()]  # as JSON: masks take time
+    used_ids = [obj.id for step in results.steps for obj in step.objects]
+    used_ids += [max(target["object_id"], target["rest_id"]) for target in targets]
+    return 1 + max(used_ids, default=0)
+
+
+def find_lost_object(workspace: Workspace, position: int) -> int:
+    """Return the ID of the largest object around a frame that has less than half of the usual mask, or else 0."""
+    results = workspace.results
+    nearest = sorted(results.shot_at(position), key=lambda other: abs(other - position))[:_CENSUS]
+    frames = sorted((Layers(results, n, has_bystanders=False) for n in nearest), key=lambda each: each.mask.mean())
+    usual = frames[len(frames) // 2]
+    is_lost = workspace.read_layers(position).main_mask.mean() < usual.mask.mean() / 2
+    return usual.find_owner(usual.mask) if is_lost else 0
+
+
 def _explain_nothing(correction: Correction) -> str:
     if is_painted(correction):
         return "the correction changes nothing, because the frame already is as painted"
@@ -73,10 +94,7 @@ class _CorrectionReader:
         results = workspace.results
         self._workspace, self._correction = workspace, correction
         self._position, self._step = results.position_of(correction.frame), len(results.steps)
-        targets = [target for step in results.steps for target in step.targets or ()]  # as JSON: masks take time
-        used_ids = [obj.id for step in results.steps for obj in step.objects]
-        used_ids += [max(target["object_id"], target["rest_id"]) for target in targets]
-        self._free_id = 1 + max(used_ids, default=0)  # a correction adds one object at most
+        self._free_id = find_free_id(results)  # a correction adds one object at most
         self._takes = bool(correction.select and correction.object_id)
 
     def apply(self) -> list[Target]:
@@ -84,6 +102,8 @@ class _CorrectionReader:
         correction, targets = self._correction, []
         if correction.brush:
             return self._paint_stroke()
+        if correction.is_empty_mask:
+            return self._clear_frame()
         if correction.mask:
             targets += self._paint_mask()
         if correction.box:
@@ -134,21 +154,25 @@ class _CorrectionReader:
             return None
         mask, is_whole = chosen
         if not is_whole:
-            known_id = layers.find_owner(grow(mask, 2 * RIM))
-        elif known_id := self._find_lost_object(layers):
+            known_id = self._find_part_owner(layers, mask)
+        elif known_id := find_lost_object(self._workspace, self._position):
             is_whole = False  # that an object is missing for a while is a flaw
         else:
             owner = layers.find_owner(mask)
             known_id = owner * (coverage(layers.mask_of(owner), mask) > 0.5)
         return Target(self._position, mask, Change.ADD, self._choose_id(known_id), is_whole)
 
-    def _find_lost_object(self, layers: Layers) -> int:
-        """Return the ID of the largest object around a frame that has less than half of the usual mask, or else 0."""
-        results = self._workspace.results
-        nearest = sorted(results.shot_at(self._position), key=lambda other: abs(other - self._position))[:_CENSUS]
-        frames = sorted((Layers(results, n, has_bystanders=False) for n in nearest), key=lambda each: each.mask.mean())
-        usual = frames[len(frames) // 2]
-        return usual.find_owner(usual.mask) if layers.main_mask.mean() < usual.mask.mean() / 2 else 0
+    def _find_part_owner(self, layers: Layers, part: Mask) -> int:
+        """Return the ID of the object that an added part touches, or of a much larger one nearby; 0 for none."""
+        touched = layers.find_owner(grow(part, 2 * RIM))
+        # What is covered near somebody who is shown must not be shown with them.
+        if touched or self._correction.for_cover or not layers.main_mask.any():
+            return touched
+        gap = float(distance_to(layers.main_mask)[part].min())
+        nearest = layers.find_owner(grow(part, gap + RIM) & layers.main_mask)
+        area = np.count_nonzero(layers.mask_of(nearest))
+        is_part = gap <= _MAX_GAP * math.sqrt(area) and np.count_nonzero(part) < RULES.min_share * area
+        return nearest if is_part else 0
 
     def _select(self, layers: Layers, whole: Mask, cell: tuple[int, int]) -> Target | None:
         """Return the target that gives a person or an item an ID which nothing else has."""
@@ -233,6 +257,12 @@ class _CorrectionReader:
             targets = self._list_flaws(before, missing, self._to_map(erased) & visible, object_id)
         self._store(create_patch(layers, added, erased, object_id))
         return targets if painted.any() else []  # an empty mask hides the objects in this frame only
+
+    def _clear_frame(self) -> list[Target]:
+        layers = self._workspace.read_layers(self._position)
+        target = Target(self._position, np.ones_like(layers.mask), Change.REMOVE, self._correction.object_id or 0)
+        self._store(draw_nothing(Layers(self._workspace.results, self._position), target))
+        return [target]
 
     def _take_painted(self, layers: Layers, painted: Mask) -> list[Target]:
         object_id = self._choose_id(0)

@@ -4,10 +4,11 @@ import cv2
 import numpy as np
 
 from isomer.flow.warp import resize_map
-from isomer.masks import Mask, Probability, probability_to_uint8, touched_regions
+from isomer.masks import Mask, Probability, label_mask, probability_to_uint8, touched_regions
 from isomer.media.labels import LabelMap, resize_labels
 from isomer.objects.geometry import distance_to, subtract
-from isomer.pipeline.editing.layers import Layers
+from isomer.objects.rules import RULES
+from isomer.pipeline.editing.layers import FAINT, Layers
 from isomer.pipeline.editing.parts import RIM, find_scraps, grow
 from isomer.pipeline.editing.target import Change, Target
 from isomer.pipeline.results.patch import Patch, Values
@@ -40,6 +41,13 @@ def draw_shape(layers: Layers, target: Target, shape: Probability) -> Patch:
     return patch
 
 
+def draw_nothing(layers: Layers, target: Target) -> Patch:
+    """Return the patch of an empty mask, which removes the target's object from a frame, or else all that it has."""
+    if target.object_id:
+        return create_patch(layers, removed=_cover_removed(layers, layers.mask_of(target.object_id)))
+    return create_patch(layers, removed=np.full(layers.shape, layers.probability.max() >= FAINT))
+
+
 def draw_object(layers: Layers, target: Target, probability: Probability, spared: Mask) -> Patch:
     """Return the patch for a whole object that the tracker has found in a frame; `spared` has other objects."""
     tracked = probability >= 0.5
@@ -52,6 +60,7 @@ def draw_object(layers: Layers, target: Target, probability: Probability, spared
         removed = _cover_removed(layers, lost, tracked)
         return create_patch(layers, probability, np.minimum(removed, 1 - probability), target.object_id)
     claimed = claim_pixels(layers.mask & ~spared, tracked)
+    claimed |= _find_added_parts(layers, claimed)
     if target.change is Change.REMOVE:
         return create_patch(layers, removed=_cover_removed(layers, claimed))
     # A selected bystander becomes a main object.
@@ -89,6 +98,24 @@ def create_patch(layers: Layers, added: _Pixels = None, removed: _Pixels = None,
         ids[rims] = np.where(layers.owners > 0, layers.owners, object_id)[rims]
         ids[new] = object_id
     return Patch(planes[0], planes[1], resize_labels(ids, layers.stored_shape))
+
+
+def _find_added_parts(layers: Layers, claimed: Mask) -> Mask:
+    """Return the parts that corrections have added to a tracked object, which the tracker is likely to miss too."""
+    if not claimed.any():
+        return claimed
+    rest = layers.mask_of(layers.find_owner(claimed)) & ~claimed
+    count, regions = label_mask(rest & layers.added)
+    parts = np.zeros_like(claimed)
+    if count == 1:
+        return parts
+    others = subtract(rest & ~layers.added, claimed)  # that share its ID
+    distance = distance_to(claimed)
+    for region in (regions == number for number in range(1, count)):
+        is_nearest = not (others & grow(region, distance[region].min())).any()
+        if is_nearest and np.count_nonzero(region) < RULES.min_share * np.count_nonzero(claimed):
+            parts |= region
+    return parts
 
 
 def _cover_removed(layers: Layers, removed: Mask, staying: Mask | None = None) -> Probability:

@@ -46,6 +46,11 @@ class Layers:
         probability = probability_from_uint8(self._results.main_maps[self._position])
         return resize_map(probability, *self.shape) >= self._results.threshold
 
+    @cached_property
+    def added(self) -> Mask:
+        """Pixels that only corrections have given to an object."""
+        return self.mask & ~Layers(self._results.at_step(0), self._position, self.shape).mask
+
     @property
     def leftovers(self) -> Mask:
         """Faint pixels that are not the rim of an object."""

@@ -1,7 +1,7 @@
 """A video, its results and the tracker: click, track, undo."""
 
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, field, replace
 from numbers import Integral
 
 import numpy as np
@@ -12,16 +12,17 @@ from isomer.masks import Mask
 from isomer.media import Frame
 from isomer.objects.corrections import Correction
 from isomer.options import QualityPreset, SegmenterOptions
-from isomer.pipeline.editing.applying import apply_correction
+from isomer.pipeline.editing.applying import apply_correction, find_lost_object
 from isomer.pipeline.editing.layers import Layers
 from isomer.pipeline.editing.painting import paint_alpha
 from isomer.pipeline.editing.shots import store_empty_frames
 from isomer.pipeline.editing.spreading import list_range, spread_target
 from isomer.pipeline.editing.target import Target
 from isomer.pipeline.editing.workspace import Workspace
-from isomer.pipeline.results import Results
+from isomer.pipeline.results import Results, Step
 from isomer.pipeline.results.history import (
     commit_steps,
+    count_unchanged,
     delete_step,
     keep_listed,
     limit_step,
@@ -30,6 +31,19 @@ from isomer.pipeline.results.history import (
     undo_step,
 )
 from isomer.runtime import Runtime
+
+
+@dataclass(eq=False)
+class _Spreading:
+    """A correction on its way through its frames. It goes on where it was interrupted."""
+
+    number: int
+    step: Step
+    correction: Correction | None  # that the step had at the beginning
+    frames: Iterator[tuple[int, bool]]  # see `Session._spread`
+    count: int = 0  # frames so far, of all its targets
+    is_on_last_target: bool = False
+    finished: set[int] = field(default_factory=set)  # positions that it will not change again
 
 
 class Session:
@@ -74,9 +88,7 @@ class Session:
         if results is None:
             store_empty_frames(frames, self.results)
         self._workspace = Workspace(frames, self.results, preset, runtime)
-        self._work: Iterator[int] | None = None  # of `track`, which goes on where it was interrupted
-        self._done = 0  # frames that this work has yielded
-        self.is_on_last_target = True  # then `track` does not return to a frame that it has yielded
+        self._spreading: _Spreading | None = None
 
     def __enter__(self) -> Session:
         return self
@@ -86,7 +98,7 @@ class Session:
 
     def close(self) -> None:
         """Free the features, and delete the results unless they were passed in."""
-        self._restart()
+        self._spreading = None
         self._workspace.close()
         if self._owns_results:
             self.results.close()
@@ -117,14 +129,15 @@ class Session:
     def add(self, correction: Correction) -> int:
         """Apply a correction to its frame, and return the ID of its object, or 0; `track` changes the other frames.
 
+        It is read in the frame as the earlier corrections leave it, so these are first tracked up to there.
+
         Raises:
             InputError: There is no such frame, its range does not include it, or there is no free ID.
         """
         if not correction.includes(correction.frame):
             raise ArgumentError("frame", correction.frame, "outside the correction's start and end; widen them")
-        self._restart()
-        self._renew_unfinished()
-        return apply_correction(self._workspace, correction)
+        self._prepare_reading(correction)
+        return self._apply(correction)
 
     def select(self, frame: int, x: float, y: float, meaning: int = 0) -> int:
         """Return the ID of the one object at a point, given as fractions; it is added or split off if need be."""
@@ -138,6 +151,7 @@ class Session:
         The point is given as fractions. With `select`, the meanings are those of `select`. Nothing changes.
         """
         position = self.results.position_of(frame)
+        self._track_to(position)
         click = self._workspace.read_click(position, (x, y), adds=not (remove or select))
         return click.wholes if select else [meaning.mask for meaning in click.list_meanings()]
 
@@ -146,14 +160,10 @@ class Session:
 
         Stop iterating to interrupt it; the next call does what is left.
         """
-        work = self._work = self._work or self._run()
-        try:
-            while self._work is work and (position := next(work, None)) is not None:
-                self._done += 1
+        self._renew_unfinished()
+        while self._list_unfinished():
+            if (position := self._advance()) is not None:
                 yield position
-        except Exception, KeyboardInterrupt:
-            self._restart()
-            raise
 
     def finish(self) -> None:
         """Run `track` to its end."""
@@ -163,15 +173,35 @@ class Session:
     @property
     def pending(self) -> int:
         """Number of frames that `track` has yet to yield, at most; a frame counts once per target."""
-        steps = [(number, step) for number, step in enumerate(self.results.steps) if not step.is_complete]
-        counts = (len(step.targets or ()) * len(list_range(self.results, number)) for number, step in steps)
-        return max(sum(counts) - self._done, 0)
+        results, spreading = self.results, self._find_spreading()
+        counts = (len(results.steps[n].targets or ()) * len(list_range(results, n)) for n in self._list_unfinished())
+        return max(sum(counts) - (spreading.count if spreading else 0), 0)
+
+    @property
+    def is_on_last_target(self) -> bool:
+        """Whether `track` will not return to the frame that it has just yielded."""
+        spreading = self._find_spreading()
+        return len(self._list_unfinished()) <= 1 and (spreading is None or spreading.is_on_last_target)
+
+    def has_reached(self, position: int) -> bool:
+        """Return whether a frame has all corrections, so that `track` will not change it."""
+        results, spreading = self.results, self._find_spreading()
+        for number in self._list_unfinished():
+            correction = results.corrections[number - 1]
+            is_own_frame = correction.changes_frame and correction.frame == results.frame_times[position].index
+            is_passed = spreading and spreading.number == number and position in spreading.finished
+            if not (is_own_frame or is_passed) and position in list_range(results, number):
+                return False
+        return True
+
+    def is_finished_after(self, number: int) -> bool:
+        """Return whether the corrections after one have reached all their frames."""
+        return all(other <= number for other in self._list_unfinished())
 
     def undo(self) -> bool:
         """Take back the last correction; return whether there was one."""
         if not self.results.corrections:
             return False
-        self._restart()
         undo_step(self.results)
         return True
 
@@ -179,7 +209,6 @@ class Session:
         """Restore the correction that was undone last; return whether there was one."""
         if not self.results.undone:
             return False
-        self._restart()
         redo_step(self.results)
         return True
 
@@ -189,7 +218,7 @@ class Session:
         Raises:
             InputError: There is no such correction.
         """
-        self._restart()
+        self._finish_after(number)
         delete_step(self.results, number)
 
     def limit(self, number: int, start: int | None, end: int | None) -> None:
@@ -198,12 +227,13 @@ class Session:
         Raises:
             InputError: There is no such correction, or the range does not include its frame.
         """
-        self._restart()
+        self._finish_after(number)
         limit_step(self.results, number, start, end)
 
     def keep_only(self, corrections: Sequence[Correction]) -> int:
         """Undo, redo, delete and limit corrections until they are the first ones of a list; return their number."""
-        self._restart()
+        if (unchanged := count_unchanged(self.results, corrections)) < len(corrections):
+            self._finish_after(unchanged + 1)
         return keep_listed(self.results, corrections)
 
     def list_changed_frames(self, number: int) -> list[tuple[int, int]]:
@@ -232,20 +262,62 @@ class Session:
         self.finish()
         return (self.mask(position, object_id) for position in range(len(self.results)))
 
-    def _run(self) -> Iterator[int]:
-        self._renew_unfinished()
-        unfinished = [
-            (n, step) for n, step in enumerate(self.results.steps) if step.has_patches and not step.is_complete
-        ]
-        waiting = sum(len(step.targets or ()) for _, step in unfinished)
-        for number, step in unfinished:
-            for target in map(Target.from_dict, step.targets or ()):
-                waiting -= 1
-                self.is_on_last_target = not waiting
-                yield from spread_target(self._workspace, number, target)
-            step.is_complete, self._done = True, 0
+    def _apply(self, correction: Correction) -> int:
+        return apply_correction(self._workspace, correction)
+
+    def _spread(self, number: int) -> Iterator[tuple[int, bool]]:
+        """Carry a correction to its frames; yield each position, and whether it is that of the last target."""
+        targets = self.results.steps[number].targets or []
+        for content in targets:
+            for position in spread_target(self._workspace, number, Target.from_dict(content)):
+                yield position, content is targets[-1]
+
+    def _advance(self) -> int | None:
+        """Carry the first unfinished correction to one more frame, and return its position; None if it has ended."""
+        number = self._list_unfinished()[0]
+        step = self.results.steps[number]
+        spreading = self._find_spreading() or _Spreading(number, step, step.correction, self._spread(number))
+        self._spreading = None  # after an error, it begins again
+        if (reached := next(spreading.frames, None)) is None:
+            step.is_complete = True
             commit_steps(self.results)
-        self._restart()
+            return None
+        position, spreading.is_on_last_target = reached
+        spreading.count += 1
+        if spreading.is_on_last_target:
+            spreading.finished.add(position)
+        self._spreading = spreading
+        return position
+
+    def _find_spreading(self) -> _Spreading | None:
+        """Return the interrupted work, unless its correction has been changed or is no longer the next one."""
+        spreading = self._spreading
+        if spreading is None or self._list_unfinished()[:1] != [spreading.number]:
+            return None
+        step = self.results.steps[spreading.number]
+        return spreading if step is spreading.step and step.correction is spreading.correction else None
+
+    def _list_unfinished(self) -> list[int]:
+        return [number for number, step in enumerate(self.results.steps) if step.has_patches and not step.is_complete]
+
+    def _track_to(self, position: int) -> None:
+        self._renew_unfinished()
+        while not self.has_reached(position):
+            self._advance()
+
+    def _prepare_reading(self, correction: Correction) -> None:
+        """Track the earlier corrections through the frames on which the meaning of a new one depends."""
+        position = self.results.position_of(correction.frame)
+        self._track_to(position)
+        if not self._list_unfinished():
+            return
+        if not correction.changes_frame or (correction.add and find_lost_object(self._workspace, position)):
+            self.finish()  # it is compared with the whole shot
+
+    def _finish_after(self, number: int) -> None:
+        """Finish the corrections after one that is about to change. What they do must not depend on when that is."""
+        if not self.is_finished_after(number):
+            self.finish()
 
     def _renew_unfinished(self) -> None:
         """Apply the corrections again that were stopped halfway in results of format 2, which lack their targets."""
@@ -255,6 +327,3 @@ class Session:
             undo_step(self.results)
         for correction in unfinished:
             apply_correction(self._workspace, correction)
-
-    def _restart(self) -> None:
-        self._work, self._done = None, 0

@@ -9,8 +9,9 @@ from itertools import chain, zip_longest
 from isomer.flow.warp import resize_map
 from isomer.masks import Mask
 from isomer.objects.geometry import coverage
-from isomer.pipeline.editing.drawing import draw_flaw, draw_object, draw_shape, soften
+from isomer.pipeline.editing.drawing import draw_flaw, draw_nothing, draw_object, draw_shape, soften
 from isomer.pipeline.editing.following import FlawFollower, StoredFrame
+from isomer.pipeline.editing.layers import Layers
 from isomer.pipeline.editing.marks import spare_marks
 from isomer.pipeline.editing.target import Change, Target
 from isomer.pipeline.editing.workspace import Workspace
@@ -25,6 +26,11 @@ def spread_target(workspace: Workspace, number: int, target: Target) -> Iterator
     """Carry a target of the correction with a number outward; yield the position of each frame once it is stored."""
     results = workspace.results
     positions, before = list_range(results, number), results.at_step(number - 1)
+    if results.corrections[number - 1].is_empty_mask:  # there is nothing to follow
+        for position in positions:
+            add_patch(results, number, position, draw_nothing(Layers(before, position), target))
+            yield position
+        return
     later, earlier = range(target.position, positions.stop), range(target.position, positions.start - 1, -1)
     sides = (_track_object if target.is_whole else _follow_flaw)(workspace, number, target, later, earlier)
     for position, patch in filter(None, chain.from_iterable(zip_longest(*sides))):  # in turn
@@ -36,8 +42,14 @@ def spread_target(workspace: Workspace, number: int, target: Target) -> Iterator
 def list_range(results: Results, number: int) -> range:
     """Return the positions of the frames that a correction may change."""
     correction = results.corrections[number - 1]
-    shot = results.shot_at(results.position_of(correction.frame))
-    included = [position for position in shot if correction.includes(results.frame_times[position].index)]
+    position = results.position_of(correction.frame)
+    if correction.is_empty_mask:  # no flaw says where it ends, and it holds beyond a cut
+        reach = range(
+            position if correction.start is None else 0, position + 1 if correction.end is None else len(results)
+        )
+    else:
+        reach = results.shot_at(position)
+    included = [other for other in reach if correction.includes(results.frame_times[other].index)]
     return range(included[0], included[-1] + 1)
 
 

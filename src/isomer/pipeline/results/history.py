@@ -135,8 +135,17 @@ def keep_listed(results: Results, listed: Sequence[Correction]) -> int:
 
 def has_listed(results: Results, listed: Sequence[Correction]) -> bool:
     """Return whether results have the steps of these corrections, and no others."""
-    stored_ranges, ranges = ([(c.start, c.end) for c in each] for each in (results.corrections, listed))
-    return stored_ranges == ranges and all(map(_has_marks, results.steps[1:], listed, strict=False))
+    return count_unchanged(results, listed) == len(listed) == len(results.corrections)
+
+
+def count_unchanged(results: Results, listed: Sequence[Correction]) -> int:
+    """Return how many corrections at the beginning of a list are those of the results, with the same ranges."""
+    for count, (step, stored, correction) in enumerate(
+        zip(results.steps[1:], results.corrections, listed, strict=False)
+    ):
+        if (stored.start, stored.end) != (correction.start, correction.end) or not _has_marks(step, correction):
+            return count
+    return min(len(results.corrections), len(listed))
 
 
 def check_number(number: int, count: int) -> None:

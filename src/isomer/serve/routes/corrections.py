@@ -70,6 +70,7 @@ class CorrectionRequest(BaseModel):
     redraw: bool = Field(False, description="track the object through its shot again; needs no points")
     start: _Index | None = Field(None, description="first frame that it may change (default: where the flaw begins)")
     end: _Index | None = Field(None, description="last frame that it may change (default: where the flaw ends)")
+    for_cover: bool = Field(False, description="made for a result that hides objects; no other correction uncovers")
     # A client may send a correction from a project file, which can have these keys.
     holds: bool = Field(True, exclude=True, description="has no effect")
     follows: bool = Field(True, exclude=True, description="has no effect")
@@ -83,7 +84,8 @@ class CorrectionRequest(BaseModel):
             raise PydanticCustomError("brush", "a brush comes alone; send the rest as another correction")
         if self.new_object and (self.number or self.redraw or self.remove or (self.brush and self.brush.erase)):
             raise PydanticCustomError("new", "new_object only adds; send points to add, a box, a mask or a brush")
-        others = self.model_dump(exclude_defaults=True).keys() - {"frame", "add", "select", "meaning", "start", "end"}
+        of_selection = {"frame", "add", "select", "meaning", "start", "end", "for_cover"}
+        others = self.model_dump(exclude_defaults=True).keys() - of_selection
         if self.select and not self.number and (len(self.add) != 1 or others):
             raise PydanticCustomError("select", "select takes one point to add; send the rest as another correction")
         if not (self.start or 0) <= self.frame <= (self.frame if self.end is None else self.end):

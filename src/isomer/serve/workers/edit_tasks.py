@@ -22,6 +22,7 @@ from isomer.objects.corrections import Correction
 from isomer.objects.geometry import Point
 from isomer.options import VideoOptions
 from isomer.pipeline import identify_objects
+from isomer.pipeline.editing import applying
 from isomer.pipeline.editing.session import Session
 from isomer.pipeline.results import Results
 from isomer.pipeline.results.history import has_listed
@@ -59,7 +60,6 @@ class _Editing:
     def __init__(self, job: EditedJob) -> None:
         frames = open_upload(job.folder, job.limits)
         self.session = job.open_session(frames, Results.open(job_results(job.folder)), job.options)
-        self.tracking: Iterator[int] | None = None
         self.preparing: tuple[int, Iterator[None]] | None = None
         self.warnings: list[str] = []  # about the last change of the corrections
 
@@ -68,7 +68,7 @@ class _Editing:
         listed = [Correction.from_dict(correction) for correction in corrections]
         if has_listed(self.session.results, listed):
             return
-        self.tracking = self.preparing = None
+        self.preparing = None
         self.warnings.clear()
         for correction in listed[self.session.keep_only(listed) :]:
             self.session.add(correction)
@@ -91,18 +91,26 @@ def track(job: EditedJob) -> tuple[list[int], int | None, str | None]:
     """
 
     def step(editing: _Editing) -> tuple[list[int], int | None]:
-        editing.tracking = editing.tracking or editing.session.track()
         positions, end = [], time.monotonic() + _STEP_SECONDS
-        for position in editing.tracking:
+        for position in editing.session.track():
             if editing.session.is_on_last_target:
                 positions.append(position)
             if time.monotonic() >= end:
                 return positions, editing.session.pending
-        editing.tracking = None
         return positions, None
 
     positions, pending = _run(job, step)
     return positions, pending, "\n".join(_editings[job.folder].warnings) or None
+
+
+def has_reached(job: EditedJob, position: int) -> bool:
+    """Return whether a frame has all corrections, so that a new one can be read there at once."""
+    return _run(job, lambda editing: editing.session.has_reached(position))
+
+
+def is_finished_after(job: EditedJob, number: int) -> bool:
+    """Return whether the corrections after one are finished, so that it can be changed at once."""
+    return _run(job, lambda editing: editing.session.is_finished_after(number))
 
 
 def prepare(job: EditedJob, position: int) -> bool:
@@ -124,11 +132,7 @@ def outline_meanings(job: EditedJob, position: int, point: Point, remove: bool, 
 
 def find_free_id(job: EditedJob) -> int:
     """Return the ID for a new object of a finished job."""
-    results = _run(job, lambda editing: editing.session.results)
-    used_ids = [obj.id for obj in results.objects.objects]
-    for correction in results.corrections:  # the list lacks the objects of one that is still being tracked
-        used_ids += [correction.object_id or 0, int(results.labels[results.position_of(correction.frame)].max())]
-    free_id = 1 + max(used_ids, default=0)
+    free_id = _run(job, lambda editing: applying.find_free_id(editing.session.results))
     if free_id > MAX_ID:
         raise InputError(f"new_object: the job has {MAX_ID} objects, and takes no more; undo some corrections")
     return free_id
