@@ -197,9 +197,9 @@ def test_live_writes_the_cutout_into_a_mov(clip: Path, caplog: pytest.LogCapture
 
 
 @pytest.mark.heavy
-def test_live_says_first_what_it_hides(clip: Path, caplog: pytest.LogCaptureFixture) -> None:
-    assert main(["live", str(clip), "-o", "out.mp4", "--invert", "--background", "black", *QUICK_LIVE]) == 0
-    assert caplog.messages[0].startswith("hiding what stands out or moves")
+def test_live_says_first_what_it_hides(clip: Path) -> None:
+    with pytest.warns(UserWarning, match="hiding what stands out or moves"):
+        assert main(["live", str(clip), "-o", "out.mp4", "--invert", "--background", "black", "-q", *QUICK_LIVE]) == 0
 
 
 def test_a_reader_that_leaves_on_windows_ends_the_run_quietly_too(capsys: pytest.CaptureFixture[str]) -> None:

@@ -27,7 +27,7 @@ from isomer.objects.tracked_object import FrameTime
 from isomer.options import VideoOptions
 from isomer.pipeline import create_results, find_objects, read_results
 from isomer.pipeline.outputs import segment_frames
-from isomer.pipeline.results import Results
+from isomer.pipeline.results.results import Origin, Results
 from isomer.pipeline.storage.store import Store
 
 LETTERBOX, PILLARBOX = np.s_[24:168, 0:WIDTH], np.s_[0:HEIGHT, 80:240]
@@ -140,7 +140,7 @@ def test_bars_never_limit_hiding(way, color_network, color_sam, tmp_path, monkey
     if way == "shards":
         worker, video, out = BatchWorker(BatchOptions(**hiding)), Video(clip, out), tmp_path / "out_composites"
         worker.load()
-        worker.segment_shard(video, tmp_path / "shards", *split(len(images), 25))
+        worker.segment_shard(video, tmp_path / "shards", *split(len(images), 25, is_tracked=True))
         worker.merge_shards(video, tmp_path / "shards")
     else:
         segment_video(clip, out, at=(40, 182, 0) if way == "point" else None, reuse=True, **hiding)
@@ -151,6 +151,7 @@ def test_stored_bars_do_not_cut_off_what_is_hidden():
     images, _ = draw([LETTERBOX] * 2)
     frames = [Frame(index, image, index / 24, "") for index, image in enumerate(images)]
     with Results() as results:
+        results.origin = Origin.IMPORT
         for frame in frames:  # as a correction leaves them that reaches into a bar
             results.append(
                 FrameTime(frame.index, frame.time), np.full((HEIGHT, WIDTH), 255, np.uint8), picture=LETTERBOX

@@ -234,10 +234,10 @@ def list_unhidden(boxes, count, options):
 @pytest.mark.heavy
 @pytest.mark.parametrize("options", ["--keep person", "--keep all"])
 @pytest.mark.parametrize("frames", [range(4, 5), range(7, 10)])
-def test_somebody_small_who_looks_in_is_hidden_too(color_network, options, frames, caplog):
+def test_somebody_small_who_looks_in_is_hidden_too(color_network, options, frames):
     visitor = MovingBox(YELLOW, (16, 24), lambda n: (270, 60) if n in frames else None)
-    assert not list_unhidden([BOXES[0], visitor], 16, options.split())
-    assert f"check frames {frames[0] - 1}, {frames[-1] + 1} before you publish" in caplog.messages[-1]
+    with pytest.warns(UserWarning, match=f"check frames {frames[0] - 1}, {frames[-1] + 1} before you publish"):
+        assert not list_unhidden([BOXES[0], visitor], 16, options.split())
 
 
 def test_a_person_whom_the_detector_misses_is_hidden_but_not_a_dog(color_network):

@@ -18,11 +18,11 @@ from isomer.objects.geometry import box_around
 from isomer.objects.tracked_object import FrameTime, objects_in
 from isomer.objects.video_objects import VideoObjects
 from isomer.options import VideoOptions
-from isomer.pipeline.hidden_objects import HiddenObjects
-from isomer.pipeline.results import Results
+from isomer.pipeline.hiding.objects import HiddenObjects
 from isomer.pipeline.results.history import add_patch, begin_step, commit_steps
 from isomer.pipeline.results.job import job_results
 from isomer.pipeline.results.patch import Patch
+from isomer.pipeline.results.results import Origin, Results
 from isomer.runtime.networks.detector import Detection
 from isomer.serve.options import Limits
 from isomer.serve.workers import frame_tasks, tasks
@@ -140,13 +140,6 @@ def test_somebody_who_was_removed_from_a_cutout_is_hidden_in_the_video(options):
     assert hide(scene, "clip", f"--drop {AT_HOST} {options}") == {HOST}
 
 
-def test_a_project_says_that_only_its_main_object_is_hidden(caplog):
-    film()
-    assert run("objects clip -o clip.isomer.json") == 0
-    assert main(["clip.isomer.json", "--invert", "--background", "black", "-o", "out.mp4"]) == 0
-    assert "to hide everybody, add --keep all" in caplog.text
-
-
 def test_a_project_without_the_detector_gives_nothing():
 
     film()
@@ -205,7 +198,7 @@ def draw_kitchen(left, name=None, holder=None):
     host, guest, bowls = objects_in(all_labels, results.frame_times)
     objects = [replace(host, name="person"), replace(guest, name="person"), replace(bowls, name=name, holder=holder)]
     results.set_objects(VideoObjects(objects, results.frame_times, all_labels), [])
-    results.searched_names = frozenset({"person"})
+    results.origin, results.searched_names = Origin.HIDING, frozenset({"person"})
     return results
 
 

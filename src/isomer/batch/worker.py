@@ -4,7 +4,6 @@ import logging
 import os
 import shutil
 import time
-import warnings
 from collections import deque
 from collections.abc import Callable, Generator, Sequence
 from contextlib import closing
@@ -17,7 +16,6 @@ from isomer.batch.options import BatchOptions
 from isomer.batch.shards import Shard, split
 from isomer.errors import InputError
 from isomer.media import OUTPUT_FORMATS, FrameSource, OutputFormat, open_frames
-from isomer.media.drawing.cover import describe_check
 from isomer.media.frame import read_frames
 from isomer.media.reading.sampling import SampledFrames
 from isomer.media.writing.frames import FrameCount
@@ -30,7 +28,7 @@ from isomer.pipeline.outputs import segment_to_outputs
 from isomer.pipeline.points import resolve_points, select_at_points
 from isomer.pipeline.results import Results
 from isomer.pipeline.storage.reuse import compute_key
-from isomer.pipeline.storage.store import append_maps, continue_task, load_stream
+from isomer.pipeline.storage.store import append_maps, continue_task, find_origin, load_stream
 from isomer.pipeline.storage.stored_parts import StoredWork, append_part, is_intact, list_parts, save_part
 from isomer.runtime import Runtime
 from isomer.system.files import atomic_path, remove_partial_files, report_write_errors
@@ -186,6 +184,7 @@ class BatchWorker:
         options = self._resolve_points(frames)
         with Results(threshold=options.threshold) as results:
             results.is_tracked, beginnings = self._stream.tracks, Beginnings()
+            results.origin = find_origin(options)
             for archive in list_parts(folder):
                 append_part(archive, results, beginnings)
             results.cuts = beginnings.cuts
@@ -215,8 +214,6 @@ class BatchWorker:
         for path in paths.values():
             remove_partial_files(path)  # only one worker at a time writes it
         count = write([(OUTPUT_FORMATS[name], path) for name, path in paths.items()])
-        if count.to_check:
-            warnings.warn(f"{video.path.name}: {describe_check(count.to_check)}", stacklevel=2)
         return VideoResult(tuple(map(str, paths.values())), count.total)
 
 

@@ -4,7 +4,7 @@ import argparse
 import json
 import logging
 import re
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Mapping
 from dataclasses import replace
 from functools import partial
 from pathlib import Path
@@ -280,14 +280,6 @@ def print_next_step(arguments: argparse.Namespace, text: str, *command: object) 
     if not getattr(arguments, "json", False):
         line = f"{text}: {format_command(*command)}" if command else text
         logging.getLogger("isomer").info(line)
-
-
-def print_frames_to_check(arguments: argparse.Namespace, indices: Sequence[int] | None) -> None:
-    """Name the frames that deserve a look, if a run has hidden objects."""
-    from isomer.media.drawing.cover import describe_check
-
-    if indices:
-        print_next_step(arguments, describe_check(indices))
 
 
 def add_config_arguments(parser: argparse.ArgumentParser) -> None:

@@ -10,7 +10,7 @@ Overlays, cutouts and project files need --video. A background, a title, a rim o
 import argparse
 from pathlib import Path
 
-from isomer.cli._arguments import add_options, parse_options, print_frames_to_check, print_result
+from isomer.cli._arguments import add_options, parse_options, print_result
 from isomer.cli._overwrite import add_overwrite_argument, confirm_overwrite, print_replaced
 from isomer.options import MaskAdjustments, VideoOptions
 from isomer.options.layer_options import LayerOptions
@@ -83,6 +83,5 @@ def run(arguments: argparse.Namespace) -> int:
             **{name: getattr(arguments, name) for name in _VIDEO_OPTIONS},
         )
     print_result(arguments, f"{converted.frames} frames: wrote {', '.join(map(str, converted.outputs))}")
-    print_frames_to_check(arguments, converted.frames_to_check)
     print_replaced(arguments, converted.replaced)
     return 0

@@ -9,6 +9,7 @@ from __future__ import annotations
 import argparse
 import math
 import re
+import warnings
 from contextlib import ExitStack, closing, suppress
 from dataclasses import replace
 from pathlib import Path
@@ -19,8 +20,6 @@ from isomer.cli._arguments import (
     add_options,
     help_group,
     parse_options,
-    print_frames_to_check,
-    print_next_step,
     print_result,
 )
 from isomer.cli._overwrite import add_overwrite_argument, confirm_overwrite, print_replaced
@@ -78,7 +77,7 @@ def run(arguments: argparse.Namespace) -> int:
     from isomer.media.streams.live import open_live
     from isomer.media.writing.format_choice import choose_formats
     from isomer.media.writing.formats import find_existing
-    from isomer.media.writing.frames import list_frames_to_check
+    from isomer.media.writing.frames import report_frames_to_check
     from isomer.pipeline import Segmenter
 
     options = parse_options(VideoOptions, arguments)
@@ -86,7 +85,7 @@ def run(arguments: argparse.Namespace) -> int:
     names = choose_formats(options, arguments.out).formats
     overwrite = confirm_overwrite(arguments, arguments.out, formats=names)
     formats = [find_format(name) for name in dict.fromkeys(names)]
-    latencies = []
+    latencies, has_object = [], False
     with ExitStack() as stack:
         stack.enter_context(open_pipe(arguments.source, may_be_endless=True))
         of_files = options.max_pixels, options.start, options.end, options.fps
@@ -97,7 +96,7 @@ def run(arguments: argparse.Namespace) -> int:
         writers = stack.enter_context(outputs) if paths else []
         page = stack.enter_context(closing(_open_page(arguments, port, options, source))) if arguments.show else None
         if options.hiding:
-            print_next_step(arguments, _describe_hiding(options))
+            warnings.warn(_describe_hiding(options), stacklevel=1)
         with show_progress(not arguments.quiet):
             segmenter = Segmenter(
                 **dict[str, Any](options.as_dict(SegmenterOptions), tracking=0), commercial=options.commercial
@@ -113,9 +112,12 @@ def run(arguments: argparse.Namespace) -> int:
                     writer.write(result)
                 if page:
                     page.show(result)
+                has_object = has_object or not options.hiding or bool(result.mask(options.threshold).any())
                 latencies.append(source.age(result))
         if not latencies:
             raise InputError(f"{source.path}: no frames; check the source")
+        if writers and not has_object:
+            raise InputError(f"{source.path}: nothing was found to hide; record it, and use isomer segment --keep all")
         seconds = result.time
     median, p95 = np.percentile(latencies, (50, 95)) * 1000
     print_result(
@@ -124,7 +126,7 @@ def run(arguments: argparse.Namespace) -> int:
         f"latency {median:.0f} ms (median), {p95:.0f} ms (95th percentile)"
         + (f"; wrote {', '.join(map(str, paths))}" if paths else ""),
     )
-    print_frames_to_check(arguments, list_frames_to_check(writers))
+    report_frames_to_check(writers, source.path.name)
     print_replaced(arguments, replaced)
     return 0
 

@@ -14,7 +14,6 @@ from isomer.cli._arguments import (
     add_options,
     help_group,
     parse_options,
-    print_frames_to_check,
     print_next_step,
     print_result,
 )
@@ -69,8 +68,8 @@ def run(arguments: argparse.Namespace) -> int:
     if indices and min(summary.frames, *indices.values()) <= _FEW_FRAMES:
         times = " ".join(f"--{name} {index}s" for name, index in indices.items())
         print_next_step(arguments, f"numbers alone are frame indices; for seconds, write {times}")
-    _print_remedies(arguments, options)
-    print_frames_to_check(arguments, summary.frames_to_check)
+    if not options.hiding:
+        _print_remedies(arguments, options)
     print_replaced(arguments, summary.replaced)
     return 0
 
@@ -78,13 +77,9 @@ def run(arguments: argparse.Namespace) -> int:
 def _print_remedies(arguments: argparse.Namespace, options: VideoOptions) -> None:
     """Print what helps most against wrong masks, of the options that this run allows and has not used."""
     from isomer.media.reading.pipe import is_input_pipe
-    from isomer.pipeline.results.project import is_project, read_project
+    from isomer.pipeline.results.project import is_project
 
-    if options.hiding and is_project(arguments.input):
-        options = read_project(arguments.input).completed(options)  # it may select objects
-    if options.hiding and not (arguments.at or options.keep or options.drop):
-        print_next_step(arguments, "only the main object is hidden; to hide everybody, add --keep all")
-    elif is_project(arguments.input) or not (arguments.at or options.uses_detector or is_input_pipe(arguments.input)):
+    if is_project(arguments.input) or not (arguments.at or options.uses_detector or is_input_pipe(arguments.input)):
         print_next_step(arguments, "parts missing? click them", "isomer", "correct", arguments.input, "--add", "X,Y@T")
         if not (is_project(arguments.input) or options.needs_ids):
             print_next_step(arguments, "wrong object? list them", "isomer", "objects", arguments.input)

@@ -15,7 +15,7 @@ from isomer.media.drawing.rendering import RenderOptions
 from isomer.media.reading.source import open_frames
 from isomer.media.writing.format_choice import choose_formats
 from isomer.media.writing.formats import find_existing, find_format, output_paths, warn_unused_options
-from isomer.media.writing.frames import warn_if_empty, write_all
+from isomer.media.writing.frames import refuse_if_empty, warn_if_empty, write_all
 from isomer.options import MaskAdjustments, VideoOptions, parse_fps
 from isomer.options.keywords import LayerKeywords, read_keywords, show_keywords
 from isomer.options.option_group import is_given
@@ -132,7 +132,8 @@ def convert_masks(
             raise InputError(f"{path}: is the input itself; choose another output")
     frames = pair_with_video(opened_masks, opened_video) if opened_video else iter(opened_masks)
     frames = mark_bars(frames) if opened_video and bars and not chosen.hiding else frames
-    frames = warn_if_empty(frames, chosen.threshold, str(opened_masks.path))
+    check_empty = refuse_if_empty if chosen.hiding else warn_if_empty
+    frames = check_empty(frames, chosen.threshold, str(opened_masks.path))
     render_options = RenderOptions.from_options(chosen, source)
     count = write_all(zip(outputs, paths, strict=True), source, frames, render_options, opened_video or ())
     return ConversionSummary(paths, count.total, count.to_check, replaced)

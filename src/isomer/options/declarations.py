@@ -311,9 +311,9 @@ class VideoOptions(LayerOptions, MaskAdjustments, SegmenterOptions):
 
     @property
     def preset_values(self) -> QualityPreset:
-        """Values of the preset options; names need the tracker."""
+        """Values of the preset options; names and hiding need the tracker."""
         values = super().preset_values
-        if self.uses_detector or self.searched_names:
+        if self.uses_detector or self.segments_for_hiding:
             values = replace(values, tracking=values.tracking or QualityPreset.tracking)
         return values
 
@@ -328,6 +328,11 @@ class VideoOptions(LayerOptions, MaskAdjustments, SegmenterOptions):
         return bool(self.objects or self.names or self.keep or self.drop)
 
     @property
+    def needs_all_frames(self) -> bool:
+        """Whether all frames have to be segmented before the first one is written."""
+        return self.needs_ids or self.hiding is not None
+
+    @property
     def uses_detector(self) -> bool:
         """Whether objects are listed or selected by name, which needs the detector."""
         return bool(self.names or list_names([*self.keep, *self.drop]))
@@ -339,7 +344,7 @@ class VideoOptions(LayerOptions, MaskAdjustments, SegmenterOptions):
 
     @property
     def segments_for_hiding(self) -> bool:
-        """Whether segmenting serves hiding, without bars and screens. That would change any IDs which select."""
+        """Whether segmenting draws the masks for hiding. That would change any IDs which select."""
         return self.hiding is not None and not self.hiding.has_ids
 
     @property

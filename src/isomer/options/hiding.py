@@ -1,11 +1,20 @@
-"""Whether an output hides objects, and which. Every way to an output asks `find_hiding`, by `VideoOptions.hiding`."""
+"""Whether an output hides objects, and which. Every way to an output asks `find_hiding`, by `VideoOptions.hiding`.
+
+For a cover, a missed pixel is worse than a wrong one. So there is one policy for all that is hidden, in any quality:
+
+- Its masks are *drawn for hiding* (`MapTask.is_for_hiding`): by the tracker, with many key frames that only add to each
+  other, and without the guesses of bars and of a screen. Masks that were drawn for a cutout get a second run of that
+  kind, the *search*; see `isomer.pipeline.hiding`.
+- No frame is written before all are tracked, so an object that is found late is covered from its first frame on.
+- Nothing is written if the main object or a chosen one is not found.
+"""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
 from isomer.options.layer_options import LayerOptions
-from isomer.options.object_selector import list_names, parse_selector
+from isomer.options.object_selector import FramePoint, ObjectName, list_names, parse_selector
 from isomer.options.option_group import is_given
 
 COMPOSITE_FORMATS = frozenset({"composite", "composites", "hevc"})
@@ -21,10 +30,13 @@ class Hiding:
     Attributes:
         names: Names of which every object is hidden, so the detector has to search all of each frame for them. Empty
             if only the main object is hidden, or single ones that the user has chosen.
-        has_ids: Whether IDs select objects. They are those of a run that hides nothing, as `isomer objects` lists them.
+        is_everybody: Whether all people are hidden, apart from those that the user has exempted.
+        has_ids: Whether IDs or words such as `largest` select objects. These are the objects of a run that hides
+            nothing, as `isomer objects` lists them.
     """
 
     names: frozenset[str]
+    is_everybody: bool
     has_ids: bool
 
 
@@ -44,5 +56,9 @@ def find_hiding(
         return None
     hidden = keep or (["all"] if drop else [])
     names = list_names("person" if selector == "all" else selector for selector in hidden)
-    has_ids = any(isinstance(parse_selector(str(selector)), int) for selector in (*keep, *drop))
-    return Hiding(frozenset(names), has_ids)
+    has_ids = any(map(_stands_for_id, (*keep, *drop)))
+    return Hiding(frozenset(names), "all" in hidden, has_ids)
+
+
+def _stands_for_id(selector: str | int) -> bool:
+    return selector != "all" and not isinstance(parse_selector(str(selector)), FramePoint | ObjectName)

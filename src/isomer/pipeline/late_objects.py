@@ -53,19 +53,20 @@ def _trace_object(
     part = find_part(results.pictures[position], options.window)
     shot = Shot(partial(read_images, CheckedFrames(frames, part) if part else frames, results.frame_times), positions)
     runtime, shape, window = Runtime.from_options(options), shot.map_shape(position), part or WHOLE
-    tracker = WholeObjectTracker(load_sam2(runtime), shot, options.preset_values, runtime)
+    is_for_hiding = options.segments_for_hiding
+    tracker = WholeObjectTracker(load_sam2(runtime), shot, options.preset_values, runtime, is_for_hiding=is_for_hiding)
     later = resize_map(probability_from_uint8(late.values), *shape) > 0.5
     for earlier, probability, hair in tracker.track(later, positions[::-1]):
         mask = resize_map(probability, *shape) > 0.5
         shown = resize_map(probability_from_uint8(results.main_maps[earlier][window]), *shape) > 0.5
         if not is_chosen and (not (mask & later).any() or coverage(shown, mask) > RULES.same_mask):
             return
-        _draw(results, earlier, probability, hair, late.id, window)
+        draw_object(results, earlier, probability, hair, late.id, window)
         later = mask
         yield earlier
 
 
-def _draw(
+def draw_object(
     results: Results, position: int, probability: Probability, hair: Image | None, object_id: int, window: Window
 ) -> None:
     """Add an object to a stored frame. Its maps do not depend on whether the results have IDs."""

@@ -20,8 +20,9 @@ class MapTask(NamedTuple):
         is_live: Whether each frame leaves at once, with the networks' newest result.
         first_position: Position of the first frame in the video, for a shard.
         search: What the detector has found, for the tracker.
-        is_for_hiding: Whether the objects are to be hidden. No guess of bars or a screen limits them then, and a live
-            map also has all that has changed since the networks read the frame.
+        is_for_hiding: Whether the objects are to be hidden. The tracker keeps rather too much of them then, no guess
+            of bars or a screen limits them, and a live map also has all that has changed since the networks read the
+            frame. See `isomer.options.hiding`.
         start: Anchor at which a stopped run goes on, or 0. The earlier frames get no maps; see `resuming.py`.
         state_file: File with the tracker's state for that anchor.
         save_state: Stores the states for later anchors.

@@ -23,8 +23,9 @@ from isomer.objects.video_objects import VideoObjects
 from isomer.options import VideoOptions
 from isomer.pipeline.edges.edge_refiner import EdgeRefiner
 from isomer.pipeline.edges.patched_edges import PatchedEdges
-from isomer.pipeline.hidden_objects import HiddenObjects, add_search, warn_if_nothing_hidden
-from isomer.pipeline.map_task import MapTask
+from isomer.pipeline.hiding.checks import check_hidden
+from isomer.pipeline.hiding.objects import HiddenObjects
+from isomer.pipeline.hiding.search import add_search
 from isomer.pipeline.points import Location
 from isomer.pipeline.results import Results
 from isomer.pipeline.selection import open_selection
@@ -64,13 +65,12 @@ def segment_frames(
         ArgumentError: `keep`, `drop` or `at` names an object that does not exist.
     """
     with show_progress(progress):
-        if at or options.needs_ids:
+        if at or options.needs_all_frames:
             with open_selection(frames, options, stream, at) as selection:
                 yield from _count_if_shown(read_results(*selection), frames, progress)
         else:
             plan_segmenting(frames, options)
-            task = MapTask(is_for_hiding=options.segments_for_hiding)
-            with closing((stream or load_stream(options)).segment(frames, task=task)) as segmented:
+            with closing((stream or load_stream(options)).segment(frames)) as segmented:
                 yield from count_items(SEGMENTING, _warn_if_empty(segmented, options.threshold, frames))
 
 
@@ -98,7 +98,7 @@ def feed_frames[Result](
 
     If the frames that it has got lack a late object, they end with an error, and it is called again.
     """
-    if options.needs_ids:
+    if options.needs_all_frames:
         with closing(segment_frames(frames, options, stream)) as segmented:
             return write(segmented)
     with (
@@ -136,19 +136,15 @@ def select_maps(results: Results, options: VideoOptions, step: int | None = None
         ArgumentError: `keep` or `drop` names an object that does not exist.
     """
     step = len(results.corrections) if step is None else step
+    if options.hiding:
+        return LazyMaps(len(results), partial(HiddenObjects(results, options).read_map, step=step))
     earlier = results.at_step(step)
     if not options.needs_ids:
         return earlier.main_maps
-    if _hides_selection(options):
-        return LazyMaps(len(results), partial(HiddenObjects(results, options).read_map, step=step))
     selected = results.objects.select(options.keep, options.drop)
     if selected is None:
         return earlier.maps
     return LazyMaps(len(results), partial(earlier.read_selected, selected=selected))
-
-
-def _hides_selection(options: VideoOptions) -> bool:
-    return options.hiding is not None and bool(options.keep or options.drop)
 
 
 def read_results(
@@ -162,12 +158,16 @@ def read_results(
 ) -> SegmentedFrames:
     """Yield the segmented frames of a video from its results; for arguments see `segment_frames` and `EdgeRefiner`.
 
-    With `positions`, it yields only the frames at these positions of the results. If the options hide everybody and the
-    results were made without a search for people, that runs first.
+    With `positions`, it yields only the frames at these positions of the results. If the options hide objects and the
+    results were not drawn for that, the search runs first.
+
+    Raises:
+        InputError: An object that is to be hidden is in none of these frames.
     """
     with show_progress(progress), add_search(frames, results, options) as results:
-        if _hides_selection(options):
-            selected: set[int] | None = HiddenObjects(results, options).hidden
+        if options.hiding:
+            selected, maps = HiddenObjects(results, options).hidden, select_maps(results, options)
+            check_hidden((maps[n] for n in positions or range(len(maps))), options, _name_video(frames))
         else:
             selected = results.objects.select(options.keep, options.drop) if options.needs_ids else None
         refined = refine_results(frames, results, options, keeps_network, positions)
@@ -181,7 +181,7 @@ def refine_results(
     frames: Iterable[Frame], results: Results, options: VideoOptions, keeps_network: bool, positions: range | None
 ) -> SegmentedFrames:
     """Yield the frames of `read_results` without labels; their edges are computed unless the last output had them."""
-    hidden = HiddenObjects(results, options) if _hides_selection(options) else None
+    hidden = HiddenObjects(results, options) if options.hiding else None
     if results.search is not None:  # its objects are outside the crop too
         options = replace(options, crop=None)
     refiner = EdgeRefiner(options.edges, Runtime.from_options(options), options.window, keeps_network)
@@ -234,8 +234,8 @@ def _check_selection(
     """Warn of a selection that leaves frames without objects, or that is unsure after a cut; return the frames."""
     if options.needs_ids and (shots := find_unsure_shots(results, options, selected or set())):
         warnings.warn(describe_unsure_shots(results, options, shots), stacklevel=3)
-    if _hides_selection(options):  # a frame that has only the one to show is no fault
-        return warn_if_nothing_hidden(stream, options.threshold)
+    if options.hiding:  # `check_hidden` has run, and a frame that has only the one to show is no fault
+        return stream
     if selected == set() and results.objects.objects:
         warnings.warn("keep and drop leave no object", stacklevel=3)
         return stream
@@ -271,5 +271,9 @@ def _count_if_shown(segmented: Iterable[SegmentedFrame], frames: object, progres
 
 
 def _warn_if_empty(stream: Iterable[SegmentedFrame], threshold: float, source: Iterable[Frame]) -> SegmentedFrames:
-    path = getattr(source, "path", None)
-    return warn_if_empty(stream, threshold, path.name if path else "video", _LOWEST_THRESHOLD)
+    return warn_if_empty(stream, threshold, _name_video(source), _LOWEST_THRESHOLD)
+
+
+def _name_video(frames: Iterable[Frame]) -> str:
+    path = getattr(frames, "path", None)
+    return path.name if path else "video"

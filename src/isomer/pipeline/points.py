@@ -14,7 +14,7 @@ from isomer.objects.video_objects import position_of
 from isomer.options import VideoOptions
 from isomer.options.object_selector import FramePoint, format_point, parse_point, parse_selector, to_fractions
 from isomer.pipeline.editing.session import Session
-from isomer.pipeline.hidden_objects import lacks_search
+from isomer.pipeline.hiding.objects import lacks_search
 from isomer.pipeline.results import Results
 from isomer.pipeline.storage.store import finish_tracking, open_session
 
@@ -80,6 +80,8 @@ def select_at_points[Options: VideoOptions](frames: Iterable[Frame], results: Re
     Raises:
         ArgumentError: A point is not in the video, or on no object.
     """
+    if not has_points(options):
+        return options
     with open_session(frames, results, options) as session:
 
         def resolve(argument: str, selector: str | int) -> str | int:

@@ -64,7 +64,8 @@ def start_tracker(
         state, candidates = _restore_state(task.state_file, candidates, first, shared)
     else:
         identities = Identities(networks.describe) if task.has_objects else None
-        state = TrackerState(task.search, identities, first, first, first)
+        search = task.search._replace(is_generous=task.is_for_hiding)
+        state = TrackerState(search, identities, first, first, first)
     voter.is_on = state.search.has_votes
 
     offer_state = None

@@ -1,4 +1,4 @@
-"""The results of a video for outputs that show selected objects, or their IDs."""
+"""The results of a video for outputs that show selected objects or their IDs, or that hide objects."""
 
 from collections.abc import Iterable, Iterator
 from contextlib import contextmanager, suppress
@@ -53,7 +53,8 @@ def _select(
     frames: Iterable[Frame], results: Results, options: VideoOptions, stream: Stream | None, at: Location | None
 ) -> Selection:
     point = locate_point(frames, at) if at else None
-    with Store(frames, results, options, stream, only_selected=not at, point=point) as store:
+    has_objects = bool(at) or options.needs_ids
+    with Store(frames, results, options, stream, has_objects=has_objects, only_selected=not at, point=point) as store:
         store.fill()
     if at and point:
         return Selection(frames, results, select_chosen(results, options, at, point))

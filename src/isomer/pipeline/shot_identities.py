@@ -15,7 +15,8 @@ def find_unsure_shots(results: Results, options: VideoOptions, selected: set[int
     if options.hiding and options.drop:
         alike = objects.add_alike({obj.id for obj in objects.objects} - selected) & selected
         return [shot for shot in results.shots if _shows(results, shot, alike)]
-    if not (options.keep and selected and results.cuts) or "all" in options.keep or results.search is not None:
+    has_searched_names = results.search is not None and results.search.searched_names
+    if not (options.keep and selected and results.cuts) or "all" in options.keep or has_searched_names:
         return []
     return [shot for shot in results.shots if not _shows(results, shot, selected)]
 

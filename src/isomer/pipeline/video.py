@@ -109,7 +109,7 @@ def write_video(
             opened = stack.enter_context(open_project(video, replace(options, start=None, end=None), image16=image16))
             frames = opened.frames
         else:
-            stack.enter_context(open_pipe(video, waits=bool(at) or options.needs_ids or options.is_sticker))
+            stack.enter_context(open_pipe(video, waits=bool(at) or options.needs_all_frames or options.is_sticker))
             source = open_frames(video, options.max_pixels, fps=options.fps, audio=options.audio, deep=image16)
             _log.debug("%s: %d x %d pixels, %s frames, %.5g a second", video, *source.size, source.count, source.fps)
             frames = select_frames(source, options.stride, options.start, options.end)

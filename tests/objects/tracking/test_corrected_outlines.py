@@ -9,7 +9,6 @@ from stand_ins.tracking import outline_objects_by
 
 from isomer import Segmenter
 from isomer.masks import iou
-from isomer.objects.tracking.named import Search
 from isomer.pipeline.map_task import MapTask
 from isomer.runtime.networks.sam2 import MASK_SIDE, Memory
 
@@ -52,7 +51,7 @@ def keeps_thing(vote_for_blue, *, is_outlined, length=50, is_generous=False):
         *render_boxes([body, MovingBox(BLUE, (22, 22), lambda n: (180 + n // 2, 80))], length), strict=True
     )
     stream = Segmenter(backend=Voter(vote_for_blue), tracking=448, detail=0, edges="map")._stream
-    task = MapTask(search=Search(is_generous=is_generous))
+    task = MapTask(is_for_hiding=is_generous)
     pairs = list(zip(stream.draw_maps([frame.image for frame in frames], task), truths, strict=True))
     assert all(maps.values[truth == 1].mean() > 127 for maps, truth in pairs)
     return [bool(maps.values[truth == 2].mean() > 127) for maps, truth in pairs]

@@ -8,8 +8,9 @@ from drawn_objects import RED, ColorBackend
 from isomer.media import Frame
 from isomer.objects.frame_maps import FrameMaps
 from isomer.options import VideoOptions
+from isomer.pipeline.map_task import MapTask
 from isomer.pipeline.maps.screen import key_screen
-from isomer.pipeline.outputs import segment_frames
+from isomer.pipeline.stream import Stream
 
 GREEN, BLUE, SKIN = (40, 180, 70), (50, 120, 240), (220, 170, 140)
 BODY, GAP, ARM = np.s_[30:180, 120:200], np.s_[110:180, 156:164], np.s_[60:70, 200:235]
@@ -80,9 +81,10 @@ def test_no_color_takes_anything_from_what_is_hidden():
     image = np.full((180, 320, 3), GREEN, np.uint8)
     image[20:90, 120:200] = RED
     frames = [Frame(index, image, index / 24, "") for index in range(2)]
+    stream = Stream(VideoOptions(backend=Unsure(), tracking=0, detail=0, edges="map"))
     for hides in False, True:
-        options = VideoOptions(backend=Unsure(), tracking=0, detail=0, edges="map", invert=hides, background="blur")
-        assert [frame.mask()[110, 160] for frame in segment_frames(frames, options)] == [hides] * 2
+        segmented = stream.segment(frames, task=MapTask(is_for_hiding=hides))
+        assert [frame.mask()[110, 160] for frame in segmented] == [hides] * 2
 
 
 def test_a_shadow_is_not_added():

@@ -7,7 +7,9 @@ from contextlib import closing, suppress
 from pathlib import Path
 from typing import NamedTuple
 
+from isomer.errors import InputError
 from isomer.media.bars import report_bars
+from isomer.media.drawing.cover import describe_check
 from isomer.media.drawing.placement import PixelBox
 from isomer.media.drawing.rendering import RenderOptions
 from isomer.media.drawing.sticker import crop_to_sticker, fit_window
@@ -26,12 +28,18 @@ class FrameCount(NamedTuple):
     """Number of written frames, and those that a user should look at."""
 
     total: int
-    to_check: tuple[int, ...] | None  # see `list_frames_to_check`
+    to_check: tuple[int, ...] | None  # see `report_frames_to_check`
 
 
-def list_frames_to_check(writers: Iterable[OutputWriter]) -> tuple[int, ...] | None:
-    """Return the indices of the frames of closed outputs in which a hidden object may show; None if none is hidden."""
-    return next((tuple(writer.frames_to_check) for writer in writers if writer.frames_to_check is not None), None)
+def report_frames_to_check(writers: Iterable[OutputWriter], name: str) -> tuple[int, ...] | None:
+    """Warn of the frames of a video's closed outputs in which a hidden object may show; return their indices.
+
+    The result is None if no output hides anything.
+    """
+    indices = next((tuple(writer.frames_to_check) for writer in writers if writer.frames_to_check is not None), None)
+    if indices:
+        warnings.warn(f"{name}: {describe_check(indices)}", stacklevel=2)
+    return indices
 
 
 def write_all(
@@ -63,7 +71,7 @@ def write_all(
                 others = [writer for writer in writers if writer not in waiting]
                 frames = hold_back(frames, None if is_cropped else images, options, others)
             count = write_frames(frames, waiting)
-    return FrameCount(count, list_frames_to_check(writers))
+    return FrameCount(count, report_frames_to_check(writers, source.path.name))
 
 
 def _plan_writing(source: Source, output_count: int, options: RenderOptions) -> None:
@@ -101,6 +109,17 @@ def write_frames(frames: Generator[SegmentedFrame], writers: Collection[OutputWr
             count += 1
             del frame  # its memory is free while the next one is computed
     return count
+
+
+def refuse_if_empty(frames: Iterable[SegmentedFrame], threshold: float, name: str) -> Generator[SegmentedFrame]:
+    """Yield the frames of an output that hides, then raise InputError about `name` if all masks are empty."""
+    has_object = False
+    for frame in frames:
+        has_object = has_object or bool(frame.mask(threshold).any())
+        yield frame
+        del frame
+    if not has_object:
+        raise InputError(f"{name}: all masks are empty, so nothing would be hidden; check the input and the threshold")
 
 
 def warn_if_empty(

@@ -18,6 +18,7 @@ from isomer.objects.filling.frame_detail import NetworkDetail
 from isomer.objects.tracking.close_up import CERTAIN
 from isomer.objects.tracking.fine_drawing import choose_side
 from isomer.objects.tracking.key_tracker import KeyFrameTracker
+from isomer.objects.tracking.named import Search
 from isomer.objects.tracking.prompted import PromptedGroup
 from isomer.objects.tracking.track import Track
 from isomer.objects.tracking.tracked_frames import ShotTracking, create_budget
@@ -46,15 +47,23 @@ class WholeObjectTracker(KeyFrameTracker):
         shot: The frames.
         preset: Quality of the tracking; one without a tracker gets the usual close-ups.
         runtime: Backend, device and precision of the network for detail.
+        is_for_hiding: Whether to keep rather too much of an object; see `isomer.options.hiding`.
     """
 
     def __init__(
-        self, sam: Sam2, shot: Shot, preset: QualityPreset = QUALITY_PRESETS["default"], runtime: Runtime = Runtime()
+        self,
+        sam: Sam2,
+        shot: Shot,
+        preset: QualityPreset = QUALITY_PRESETS["default"],
+        runtime: Runtime = Runtime(),
+        *,
+        is_for_hiding: bool = False,
     ) -> None:
         self.shot, self._preset = shot, replace(preset, tracking=preset.tracking or QualityPreset.tracking)
         super().__init__(sam, shot, choose_side(self._preset))
         refiner = DetailRefiner(preset.detail, runtime, is_parallel=True)
-        self._filler = Filler(NetworkDetail(refiner, preset.key_detail), sam)
+        self._filler = Filler(NetworkDetail(refiner, preset.key_detail), None if is_for_hiding else sam)
+        self._search = Search(is_generous=is_for_hiding)
 
     def track(self, mask: Mask, positions: range, read_stored: ReadMask | None = None) -> Iterator[TrackedFrame]:
         """Yield an object in all frames of some positions but the first.
@@ -68,7 +77,8 @@ class WholeObjectTracker(KeyFrameTracker):
             return
         first = self.begin(positions[0], np.where(mask, CERTAIN, -CERTAIN), mask)
         create_group = partial(_GivenObject, first=first, positions=positions, read_stored=read_stored)
-        tracking = ShotTracking(self._sam, self._preset, [create_budget(self._preset)], create_group)
+        budgets = [create_budget(self._preset, self._search)]
+        tracking = ShotTracking(self._sam, self._preset, budgets, create_group, search=self._search)
         filled = (
             maps for interval in self._feed(tracking, positions) for maps in fill_interval(self._filler, interval)
         )

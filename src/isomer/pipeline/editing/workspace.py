@@ -12,7 +12,7 @@ from isomer.pipeline.editing.layers import Layers
 from isomer.pipeline.editing.meanings import Click
 from isomer.pipeline.editing.object_tracker import WholeObjectTracker
 from isomer.pipeline.editing.shots import AnyFrames, read_images
-from isomer.pipeline.results import Results
+from isomer.pipeline.results.results import Origin, Results
 from isomer.runtime import Runtime
 from isomer.runtime.networks.sam2 import Sam2, load_sam2
 
@@ -40,7 +40,8 @@ class Workspace:
         """Return the tracker of a frame's shot; it keeps its features until another shot is used."""
         if self._tracker is None or position not in self._tracker.shot.positions:
             shot = Shot(self._read_images, self.results.shot_at(position))
-            self._tracker = WholeObjectTracker(self.sam, shot, self._preset, self._runtime)
+            is_for_hiding = self.results.origin is Origin.HIDING
+            self._tracker = WholeObjectTracker(self.sam, shot, self._preset, self._runtime, is_for_hiding=is_for_hiding)
         return self._tracker
 
     def read_layers(self, position: int, step: int | None = None, has_bystanders: bool = True) -> Layers:

@@ -1,7 +1,7 @@
 """The results of a video on disk, in one layout for a temporary folder, a job, a shard and the zip of a project.
 
     frames.jsonl        [index, time] of each frame, a line each; with bars also [x, y, width, height] of its picture
-    results.json        threshold, kind of edges, searched names, cuts and steps; missing until the objects have IDs
+    results.json        threshold, edges, origin, searched names, cuts and steps; missing until the objects have IDs
     maps/00000.png      probability map of all objects times 255
     main/00000.png      the same without bystanders, for frames that have some
     objects/00000.png   object IDs, at the size of `isomer.objects.video_objects.label_shape`
@@ -18,6 +18,7 @@ import zipfile
 from bisect import bisect_right
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
+from enum import StrEnum, auto
 from functools import partial
 from itertools import chain, pairwise, product
 from pathlib import Path
@@ -40,6 +41,14 @@ _FRAMES, _STATE = "frames.jsonl", "results.json"
 _MAPS, _MAIN, _LABELS, _HAIR, _PATCHES = "maps", "main", "objects", "hair", "patches"
 
 
+class Origin(StrEnum):
+    """How the first maps of some results came about, which decides whether a cover can rely on them."""
+
+    CUTOUT = auto()  # drawn for a clean outline, which may cost a limb
+    HIDING = auto()  # drawn for hiding; see `isomer.options.hiding`
+    IMPORT = auto()  # given by the user
+
+
 class Results:
     """Probability maps, labels, objects, cuts and corrections of a video; a context manager. One writes at a time.
 
@@ -57,8 +66,9 @@ class Results:
         steps: The result of the stream, then each correction. Empty until the objects have IDs.
         undone: Steps that can be restored, the next one first.
         is_tracked: Whether the tracker has drawn the maps of the first step.
+        origin: How those maps came about.
         searched_names: Names for which the detector has searched all of each frame, so that such objects can be hidden.
-        search: Results of such a search, which an output needs beside these; see `isomer.pipeline.hidden_objects`.
+        search: Results that were drawn for hiding, which an output needs beside these; see `isomer.pipeline.hiding`.
         edges_folder: Folder in the cache in which outputs keep their edges for the next run; None to keep none.
     """
 
@@ -77,9 +87,11 @@ class Results:
         self.steps: list[Step] = []
         self.undone: list[Step] = []
         self.is_tracked = False
+        self.origin = Origin.CUTOUT
         self.searched_names = frozenset[str]()
         self.search: Results | None = None
         self.edges_folder: Path | None = None
+        self._skipped = frozenset[int]()  # numbers of the steps whose patches are not applied
 
     @classmethod
     def open(cls, path: Path) -> Results:
@@ -108,6 +120,7 @@ class Results:
             self.steps, self.undone = steps[: len(state["steps"])], steps[len(state["steps"]) :]
             self.is_tracked = state.get("edges") == "tracked"
             self.searched_names = frozenset(state.get("searched", ()))
+            self.origin = Origin(state.get("origin", Origin.HIDING if self.searched_names else Origin.CUTOUT))
         *lines, _unfinished = self._files.read(_FRAMES).split(b"\n")
         for index, time, *box in map(json.loads, lines):
             self.frame_times.append(FrameTime(int(index), float(time)))
@@ -214,6 +227,12 @@ class Results:
             return self
         view = copy.copy(self)
         view.steps, view.undone, view._close = self.steps[: number + 1], [], lambda: None
+        return view
+
+    def without_steps(self, numbers: Collection[int]) -> Results:
+        """Return the results without the patches of some steps in their maps and labels, for reading."""
+        view = copy.copy(self)
+        view._skipped, view._close = self._skipped.union(numbers), lambda: None
         return view
 
     def with_search(self, search: Results) -> Results:
@@ -338,7 +357,7 @@ class Results:
     def _read(self, kind: str, position: int) -> NDArray[np.uint8]:
         plane = self._decode(self._find(kind, position))
         for number, step in enumerate(self.steps):
-            if step.has_patches and (patch := self.read_patch(number, position)):
+            if step.has_patches and number not in self._skipped and (patch := self.read_patch(number, position)):
                 plane = patch.apply_to_labels(plane) if kind == _LABELS else patch.apply_to_map(plane)
         return plane
 
@@ -391,6 +410,8 @@ class Results:
         steps, undone = ([step.to_dict() for step in steps] for steps in (self.steps, self.undone))
         state = {"threshold": self.threshold, "cuts": self.cuts, "steps": steps, "undone": undone}
         state["edges"] = "tracked" if self.is_tracked else "network"
+        if self.origin is not Origin.CUTOUT:
+            state["origin"] = self.origin
         if self.searched_names:
             state["searched"] = sorted(self.searched_names)
         return json.dumps(state).encode()

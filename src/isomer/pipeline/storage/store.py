@@ -30,7 +30,7 @@ from isomer.pipeline.editing.session import Session
 from isomer.pipeline.editing.shots import read_images
 from isomer.pipeline.late_objects import trace_back
 from isomer.pipeline.map_task import MapTask
-from isomer.pipeline.results import Results
+from isomer.pipeline.results.results import Origin, Results
 from isomer.pipeline.resuming import count_warm_up, list_needed_frames
 from isomer.pipeline.storage.reuse import compute_key, open_cached_work
 from isomer.pipeline.storage.stored_parts import StoredWork
@@ -88,6 +88,7 @@ class Store(ExitStack):
     def __enter__(self) -> Store:
         options, results = self.options, self.results
         results.is_tracked = self._stream.tracks if self._stream else options.preset_values.tracking > 0
+        results.origin = find_origin(options)
         results.searched_names = frozenset() if options.window else options.searched_names
         with ExitStack() as stack:
             wish = self._wish and [sorted(item) if isinstance(item, frozenset) else item for item in self._wish]
@@ -179,7 +180,7 @@ class Store(ExitStack):
     def _search(self) -> Search:
         """Return the sources of the tracker's objects; the detector searches the whole video for them."""
         options = self.options
-        search = Search(is_generous=bool(options.searched_names), point=self._point)
+        search = Search(point=self._point)
         if self._wish:
             plan_frames(SEARCHING, self.frames, 4 if options.searched_names else 1)  # that search is closer
             choices = choose_objects(self.frames, options, self._wish)
@@ -214,6 +215,11 @@ class Store(ExitStack):
     def _repeat_warnings(self) -> None:
         for warning in self._beginnings.warnings:
             warnings.warn(warning, stacklevel=2)
+
+
+def find_origin(options: VideoOptions) -> Origin:
+    """Return the origin of the results that segmenting with some options gives."""
+    return Origin.HIDING if options.segments_for_hiding else Origin.CUTOUT
 
 
 def with_tracker(options: VideoOptions) -> VideoOptions:

@@ -57,6 +57,7 @@ class ListedObject(BaseModel):
     box: tuple[float, float, float, float]
     is_shown: bool  # whether results have it without `keep` and `drop`
     thumbnail: str
+    point: str | None = None  # selects it in place of its number, if only the search for what to hide has found it
 
 
 class ObjectList(BaseModel):
@@ -127,7 +128,8 @@ def create_result_router(queue: JobQueue) -> APIRouter:
 
         return Depends(read)
 
-    preview_options, object_options = take_with_hiding("threshold", "keep", "drop", "edges"), take("threshold")
+    preview_options = take_with_hiding("threshold", "keep", "drop", "edges")
+    object_options = take_with_hiding("threshold", "keep", "drop")
     project_options, timeline_options = take("threshold", "keep", "drop"), take_with_hiding("keep", "drop")
     cutout_options = take(*_PICTURE, "invert", "outline", "untouched")
     hidden_options = take(*_PICTURE, "background", background="blur")
@@ -155,14 +157,14 @@ def create_result_router(queue: JobQueue) -> APIRouter:
         job.check_frame(frame)
         await queue.results.find_folder(job)
         options = replace(job.complete(queue.options), objects=False, **queue.results.find_uploads(job, values))
-        await search(job, options)
+        await search(job, options, is_provisional=not wait)
         if wait:
             await queue.editor.wait(job, frame)
         return await queue.render(job, task, frame, options)
 
-    async def search(job: Job, options: VideoOptions) -> None:
+    async def search(job: Job, options: VideoOptions, is_provisional: bool = False) -> None:
         """Wait for the search that options need. It is too long for a single frame's task, so a timeline runs it."""
-        if await asyncio.to_thread(needs_search, queue.store.path(job), options):
+        if await asyncio.to_thread(needs_search, queue.store.path(job), options, is_provisional=is_provisional):
             await queue.results.get(job, TIMELINE, {"keep": options.keep, "drop": options.drop} | _HIDING)
 
     @router.get("/preview/{frame}", response_class=Response, responses={200: {"content": {"image/jpeg": {}}}})
@@ -201,7 +203,8 @@ def create_result_router(queue: JobQueue) -> APIRouter:
         """Get a title with the size and the place that it has in results; the job may still be running."""
         job = find_job(queue, job_id)
         job.check_frame(0)
-        values = values if job.state is JobState.done else values | {"keep": (), "drop": ()}  # it has no IDs yet
+        if job.state is not JobState.done:  # it has no IDs yet, and cannot be searched
+            values = values | {"keep": (), "drop": (), "invert": False}
         options = VideoOptions(**queue.results.find_uploads(job, values))
         await search(job, options)
         return TitleLayout(**await queue.render(job, frame_tasks.arrange_title, options))
@@ -223,7 +226,10 @@ def create_result_router(queue: JobQueue) -> APIRouter:
 
     @router.get("/objects", response_model=ObjectList)
     async def objects(job_id: str, values: dict[str, Any] = object_options) -> Any:
-        """List the objects as `isomer objects --json` does, each with a `thumbnail`, a data URL."""
+        """List the objects as `isomer objects --json` does, each with a `thumbnail`, a data URL.
+
+        With `hide`, the list also has all others that a result with this `keep` and `drop` covers.
+        """
         return FileResponse(await queue.results.get(find(job_id), OBJECTS, values), media_type="application/json")
 
     @router.get("/objects/at")

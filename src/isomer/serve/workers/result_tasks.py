@@ -20,13 +20,15 @@ from isomer.media.bars import has_blurred_bars
 from isomer.media.drawing.cover import NeighborCover
 from isomer.media.frame import read_frames
 from isomer.media.images.files import encode_image
-from isomer.media.labels import resize_labels
+from isomer.media.labels import MAX_ID, resize_labels
 from isomer.objects.contact_sheet import thumbnails
-from isomer.objects.geometry import box_around
+from isomer.objects.geometry import box_around, depth_in
 from isomer.objects.tracked_object import TrackedObject
+from isomer.objects.video_objects import VideoObjects
 from isomer.options import VideoOptions
 from isomer.pipeline import read_results, select_maps, write_outputs
 from isomer.pipeline.correction_sheet import draw_correction_sheet
+from isomer.pipeline.hiding.objects import HiddenObjects
 from isomer.pipeline.outputs import SegmentedFrames
 from isomer.pipeline.results import Results
 from isomer.pipeline.results.project import SUFFIX, default_project_path
@@ -78,7 +80,7 @@ def write_result(
         elif request.kind == PREVIEW:
             write_preview(written, folder, source, results, options, report)
         elif request.kind == OBJECTS:
-            written.write_text(json.dumps({"objects": _list_objects(folder, results)}), encoding="utf-8")
+            written.write_text(json.dumps({"objects": _list_objects(folder, results, options)}), encoding="utf-8")
         elif request.kind == TIMELINE:
             timeline = _describe_timeline(source, results, options)
             written.write_text(json.dumps(timeline), encoding="utf-8")
@@ -120,14 +122,32 @@ def _write_output(
         _move_to_zip(sorted(target.iterdir()), path)
 
 
-def _list_objects(folder: Path, results: Results) -> list[dict[str, object]]:
-    """Return the objects as `isomer.serve.routes.result_routes.ListedObject`."""
-    objects = results.objects
-    images = thumbnails(objects, open_preview(folder).frames({obj.best_frame for obj in objects.objects}))
+def _list_objects(folder: Path, results: Results, options: VideoOptions) -> list[dict[str, object]]:
+    """Return the objects, then the others that options hide, as `isomer.serve.routes.result_routes.ListedObject`."""
+    listed = _describe_objects(folder, results, results.objects.objects)
+    if (search := results.search) is None:
+        return listed
+    others = HiddenObjects(results, options).list_unlisted()
+    for obj, description in zip(others, _describe_objects(folder, search, others), strict=True):
+        own_values = {"number": MAX_ID + obj.id, "holder": None, "probably": None, "is_shown": False}
+        listed.append(description | own_values | {"point": _find_point(obj, search)})
+    return listed
+
+
+def _describe_objects(folder: Path, results: Results, objects: Sequence[TrackedObject]) -> list[dict[str, object]]:
+    frames = open_preview(folder).frames({obj.best_frame for obj in objects})
+    images = thumbnails(VideoObjects(objects, results.frame_times, results.labels), frames)
     return [
         obj.to_dict() | {"is_shown": _is_shown(obj, results), "thumbnail": to_data_url(images[obj.id])}
-        for obj in objects.objects
+        for obj in objects
     ]
+
+
+def _find_point(obj: TrackedObject, results: Results) -> str:
+    """Return the innermost point of an object in its best frame, as a value of `keep` or `drop`."""
+    mask = results.labels[obj.best_frame] == obj.id
+    row, column = np.unravel_index(depth_in(mask).argmax(), mask.shape)
+    return f"{(column + 0.5) / mask.shape[1]:.4f},{(row + 0.5) / mask.shape[0]:.4f}@{obj.best_frame}"
 
 
 def _is_shown(obj: TrackedObject, results: Results) -> bool:

@@ -1,0 +1,1 @@
+"""The masks of outputs that hide objects. `isomer.options.hiding` has the policy."""
