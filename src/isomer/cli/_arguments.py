@@ -27,7 +27,7 @@ HELP_GROUPS: Mapping[str, Collection[str]] = {
     "Object": ("crop", "bars", "threshold", "objects", "names", "keep", "drop", "commercial"),
     "Edges and background": (
         *("edges", "fill_holes", "min_area", "grow", "shrink", "feather"),
-        *("background", "fit", "invert", "untouched", "premultiplied"),
+        *("background", "fit", "defocus", "blend", "invert", "untouched", "premultiplied"),
     ),
     "Titles, stickers and other layers": (
         *("title", "title_font", "title_color", "title_size", "title_place", "behind", "behind_size", "behind_place"),

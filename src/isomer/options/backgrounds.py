@@ -6,9 +6,20 @@ from pathlib import Path
 from isomer.options.colors import COLOR_PATTERN
 from isomer.options.spelling import spell_words
 
-EFFECTS = ("transparent", "original", "grayscale", "blur", "pixelate")
-BUILT_IN_BACKGROUNDS = f"{'|'.join(EFFECTS)}|(blur|pixelate):[0-9]{{1,4}}|{COLOR_PATTERN}"
+EFFECTS = ("transparent", "original", "grayscale", "blur", "lens", "pixelate")
+BUILT_IN_BACKGROUNDS = f"{'|'.join(EFFECTS)}|(blur|lens|pixelate):[0-9]{{1,4}}|{COLOR_PATTERN}"
 """Regular expression of the backgrounds that need no file."""
+
+
+def is_file(background: str | Path) -> bool:
+    """Whether a background is an image or a video."""
+    return not re.fullmatch(BUILT_IN_BACKGROUNDS, str(background))
+
+
+def find_effect(background: str | Path) -> str | None:
+    """Return the name of a background that is neither a color nor a file, without its radius or size."""
+    name = str(background).partition(":")[0]
+    return name if name in EFFECTS and not is_file(background) else None
 
 
 def spell_background(text: str) -> str:

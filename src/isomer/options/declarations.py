@@ -12,7 +12,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from isomer.errors import ArgumentError
-from isomer.options.backgrounds import spell_background
+from isomer.options.backgrounds import find_effect, is_file, spell_background
 from isomer.options.hiding import Hiding, find_hiding
 from isomer.options.layer_options import LayerOptions
 from isomer.options.object_selector import list_names, parse_selector, parse_time
@@ -258,7 +258,7 @@ class VideoOptions(LayerOptions, MaskAdjustments, SegmenterOptions):
     )
     background: str | Path = option(  # noqa: RUF009
         DefaultText("#00ff00"),
-        "a color, an image, a video, blur[:RADIUS], pixelate[:SIZE], grayscale, original or transparent",
+        "a color, an image, a video, lens[:RADIUS], blur[:RADIUS], pixelate[:SIZE], grayscale, original or transparent",
         kind=str,
         metavar="B",
         spell=spell_background,
@@ -308,6 +308,20 @@ class VideoOptions(LayerOptions, MaskAdjustments, SegmenterOptions):
             if is_given(self.background):
                 problem = f"a sticker for {messenger.name} has no background; leave it out"
                 raise ArgumentError("background", self.background, problem)
+        self._check_looks()
+
+    def _check_looks(self) -> None:
+        """Refuse a look that its background cannot have, or that would fail to hide."""
+        effect = find_effect(self.background)
+        if self.invert and effect == "lens":
+            raise ArgumentError("background", self.background, "is too weak to hide anything; use blur or pixelate")
+        if self.invert and self.blend:
+            raise ArgumentError("blend", f"{self.blend:g}", "invert=True leaves no object to blend in; leave one out")
+        if self.defocus and not is_file(self.background):
+            problem = "needs an image or a video as background; to blur the video's own, use background=lens"
+            raise ArgumentError("defocus", f"{self.defocus:g}", problem)
+        if self.blend and (effect or not is_given(self.background)):
+            raise ArgumentError("blend", f"{self.blend:g}", "needs a new background; use background=FILE or a color")
 
     @property
     def preset_values(self) -> QualityPreset:

@@ -55,6 +55,8 @@ class LayerKeywords(TypedDict, total=False):
 
     invert: bool
     untouched: Sequence[str | Sequence[int]]
+    defocus: float
+    blend: float
     behind: str | Path | None
     behind_size: float | None
     behind_place: str | None

@@ -86,6 +86,24 @@ class LayerOptions(OptionGroup):
         parse=parse_box,
         spell=spell_words,
     )
+    defocus: float = option(
+        0.0,
+        "blur a background image or video as a lens does, by a radius of N pixels; try 12 in HD",
+        minimum=0,
+        maximum=1000,
+        unit=" pixels",
+        metavar="N",
+        default_text="0",
+    )
+    blend: float = option(
+        0.0,
+        "give the object the light of a new background, from 0 to 100; try 60",
+        minimum=0,
+        maximum=100,
+        unit=" percent",
+        metavar="N",
+        default_text="0",
+    )
     behind: str | Path | None = option(  # noqa: RUF009 (it declares a field)
         None, "put an image or a video with alpha, such as a logo, behind the object", kind=str, metavar="FILE"
     )

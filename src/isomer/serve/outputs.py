@@ -136,7 +136,7 @@ class OutputCache:
         if output := OUTPUT_FORMATS.get(kind):
             values["formats"] = (kind,)
             if not output.shows_background:
-                values["background"] = VideoOptions.background
+                values |= {name: getattr(VideoOptions, name) for name in ("background", "defocus", "blend")}
         options = replace(job.complete(self.options), **values)
         if output:
             if not output.shows_layers:

@@ -1,9 +1,8 @@
 """Backgrounds of composites: a color, an image, a video, the frame with or without an effect, or transparency."""
 
 import math
-import re
 from collections.abc import Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from fractions import Fraction
 from pathlib import Path
 from typing import NamedTuple
@@ -16,21 +15,24 @@ from isomer.errors import ArgumentError, InputError, suggestion
 from isomer.media.detection import is_video
 from isomer.media.drawing.foreground import Layer
 from isomer.media.drawing.layers import AlphaLayer, fill
+from isomer.media.drawing.lens import choose_grid, defocus
 from isomer.media.drawing.placement import Placement, paste
 from isomer.media.frame import FrameSource, Pixels, pixel_aspect
-from isomer.media.images.decoded import YUVImage
+from isomer.media.images.color import ColorSpace
+from isomer.media.images.decoded import Size, YUVImage
 from isomer.media.images.files import MAX_PIXELS, is_still_image, read_alpha, read_image
 from isomer.media.images.resize import downscale, resize_image
 from isomer.media.images.yuv import LUMA, Coding, Planes, color_to_yuv, halve, to_planes, to_yuv_matrix
 from isomer.media.reading.folder import DEFAULT_FPS
 from isomer.media.reading.source import open_frames
-from isomer.options.backgrounds import BUILT_IN_BACKGROUNDS, EFFECTS
+from isomer.options.backgrounds import EFFECTS, is_file
 from isomer.options.colors import COLORS, RGB, parse_color
 from isomer.system.files import local_path, suggest_file
 
 _MAX_LENGTH = 1000  # largest radius of a blur and side of a block, in pixels
 _BLOCK_FRACTION = 16  # the default side of a block is the frame's shorter side divided by this
 _BLUR_FRACTION = 25  # the default radius is the frame's shorter side divided by this
+_LENS_FRACTION = 80  # the same for a lens
 _COVER_BLOCKS = 4  # largest number of blocks across the thickest part of a hidden object
 _MIN_BLUR = 4  # radius in pixels that is enough to hide that the blur was computed on a smaller image
 # Fraction of a frame by which a picture of a layer may be early, because the times of phones jitter. At the usual
@@ -74,6 +76,10 @@ class Background:
 
     def as_cover(self, thickness: float, size: tuple[int, int]) -> Background:
         """Return a background that hides an object so many pixels thick, in a frame of a size (width, height)."""
+        return self
+
+    def in_color_space(self, color_space: ColorSpace) -> Background:
+        """Return the background for frames whose images have a color space."""
         return self
 
 
@@ -177,8 +183,7 @@ class BlurBackground(Background):
 
     def render_planes(self, image: Planes, time: float, alpha: NDArray[np.uint8]) -> Planes:
         """See `Background.render_planes`."""
-        pairs = zip(cv2.split(self._blur(image, alpha, black=color_to_yuv((0, 0, 0)))), image, strict=True)
-        return [np.asarray(cv2.resize(small, plane.shape[::-1]), np.uint8) for small, plane in pairs]
+        return _enlarge_planes(self._blur(image, alpha, black=color_to_yuv((0, 0, 0))), image)
 
     def as_cover(self, thickness: float, size: tuple[int, int]) -> Background:
         """See `Background.as_cover`. The radius has the ratio to a block that the defaults have."""
@@ -199,6 +204,67 @@ class BlurBackground(Background):
         color_sums, weight_sums = (cv2.GaussianBlur(values, (0, 0), sigma) for values in (colors, weights))
         blurred = color_sums / np.maximum(weight_sums, 1e-3)[..., None]  # the object covers pixels without weight
         return np.asarray(np.rint(blurred + np.float32(black)), small.dtype)
+
+
+@dataclass(frozen=True)
+class LensBackground(Background):
+    """The frame out of focus; the colors of the object do not bleed into it."""
+
+    radius: float | None = None  # of the disc that a point becomes, in pixels; by default an 80th of the shorter side
+    aspect: Fraction = Fraction(1)  # width of the pixels divided by their height
+    color_space: ColorSpace = ColorSpace()  # noqa: RUF009 (it never changes)
+    is_of_frame = True
+
+    def render(self, image: Pixels, time: float, alpha: NDArray[np.uint8]) -> Pixels:
+        """See `Background.render`."""
+        grid, radius = self._choose_grid(alpha)
+        small = defocus(downscale(image, grid), radius, alpha, self.color_space)  # type: ignore[type-var]
+        return np.asarray(cv2.resize(small, alpha.shape[::-1]), image.dtype)
+
+    def render_planes(self, image: Planes, time: float, alpha: NDArray[np.uint8]) -> Planes:
+        """See `Background.render_planes`."""
+        grid, radius = self._choose_grid(alpha)
+        small = defocus(YUVImage(image, Coding()).resize(grid), radius, alpha, self.color_space)
+        return _enlarge_planes(cv2.transform(small, to_yuv_matrix(Coding())[:3]), image)
+
+    def in_color_space(self, color_space: ColorSpace) -> Background:
+        """See `Background.in_color_space`."""
+        return replace(self, color_space=color_space)
+
+    def _choose_grid(self, alpha: NDArray[np.uint8]) -> tuple[Size, float]:
+        width, height = alpha.shape[1] * float(self.aspect), alpha.shape[0]
+        return choose_grid(width, height, self.radius or max(1, min(width, height) / _LENS_FRACTION))
+
+
+def _enlarge_planes(small: cv2.typing.MatLike, image: Planes) -> Planes:
+    """Return the channels of a small YUV image at the sizes of the planes of another one."""
+    pairs = zip(cv2.split(small), image, strict=True)
+    return [np.asarray(cv2.resize(channel, plane.shape[::-1]), np.uint8) for channel, plane in pairs]
+
+
+class DefocusedBackground(Background):
+    """An image or a video, seen through a lens."""
+
+    def __init__(self, sharp: Background, lens: LensBackground) -> None:
+        self.path = sharp.path
+        self._sharp, self._lens = sharp, lens
+        self._picture: Pixels | None = None
+        self._blurred = Background()
+
+    def render(self, image: Pixels, time: float, alpha: NDArray[np.uint8]) -> Pixels | None:
+        """See `Background.render`."""
+        return self._advance(time, alpha).render(image, time, alpha)
+
+    def render_planes(self, image: Planes, time: float, alpha: NDArray[np.uint8]) -> Planes:
+        """See `Background.render_planes`."""
+        return self._advance(time, alpha).render_planes(image, time, alpha)
+
+    def _advance(self, time: float, alpha: NDArray[np.uint8]) -> Background:
+        picture = self._sharp.render(alpha, time, alpha)
+        if picture is not None and picture is not self._picture:  # an image is blurred only once
+            blurred = np.asarray(self._lens.render(picture, time, np.zeros_like(alpha)), np.uint8)
+            self._picture, self._blurred = picture, ImageBackground(blurred, "stretch", Fraction(1))
+        return self._blurred
 
 
 class ImageBackground(Background):
@@ -315,8 +381,8 @@ def _premultiply(image: NDArray[np.uint8], alpha: NDArray[np.uint8] | None) -> N
 
 def open_background(background: str | Path, fit: str, canvas: Canvas = Canvas()) -> Background:
     """Open a built-in background by its name, or an image, a video or a folder of images; see `fit_image` for `fit`."""
-    if re.fullmatch(BUILT_IN_BACKGROUNDS, str(background)):
-        return _parse_built_in(str(background))
+    if not is_file(background):
+        return _parse_built_in(str(background), canvas.aspect)
     path = local_path(background)
     if not path.exists():
         remedy = "use a color such as red or #ff8800, blur or a file"
@@ -351,10 +417,10 @@ def _open_file(path: Path, fit: str | Placement, canvas: Canvas) -> ImageBackgro
         raise InputError(f"{path}: not an image or a video that can be read; {remedy}") from error
 
 
-def _parse_built_in(text: str) -> Background:
+def _parse_built_in(text: str, aspect: Fraction) -> Background:
     kind, _, length = text.partition(":")
     if length and not 1 <= int(length) <= _MAX_LENGTH:
-        what = "radius" if kind == "blur" else "size"
+        what = "size" if kind == "pixelate" else "radius"
         raise ArgumentError("background", text, f"its {what} must be 1 to {_MAX_LENGTH} pixels")
     pixels = int(length) if length else None
     effects = {
@@ -362,6 +428,7 @@ def _parse_built_in(text: str) -> Background:
         "original": OriginalBackground(),
         "grayscale": GrayscaleBackground(),
         "blur": BlurBackground(pixels),
+        "lens": LensBackground(pixels, aspect),
         "pixelate": PixelateBackground(pixels),
     }
     try:

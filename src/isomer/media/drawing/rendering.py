@@ -18,12 +18,15 @@ from isomer.media.bars import has_blurred_bars
 from isomer.media.drawing.background import (
     Background,
     Canvas,
+    DefocusedBackground,
     ImageBackground,
+    LensBackground,
     OriginalBackground,
     VideoBackground,
     open_background,
     open_behind,
 )
+from isomer.media.drawing.blending import Blending
 from isomer.media.drawing.cover import measure_cover, render_cover
 from isomer.media.drawing.foreground import Layer, cut_out, place_over
 from isomer.media.drawing.layers import AlphaLayer, blend, draw_outline, stack
@@ -62,6 +65,8 @@ class RenderOptions(MaskAdjustments):
     behind: ImageBackground | VideoBackground | None = None
     title: Title | None = None
     outline: Outline | None = None
+    # gives the object the light of a new background
+    blending: Blending | None = None
     # where the frame of the object lies; None if it stays as it is
     placement: Placement | None = None
     # replaces `placement` if the object has a named place and keeps its size
@@ -91,7 +96,10 @@ class RenderOptions(MaskAdjustments):
         aspect = Fraction(1) if options.is_sticker else pixel_aspect(source)
         canvas = Canvas(aspect, options.max_pixels, fps, parse_fps(str(options.fps or fps)))
         keeps_surroundings = options.has_layer_behind and not is_given(options.background)
-        background = "original" if keeps_surroundings else options.background
+        background = open_background("original" if keeps_surroundings else options.background, options.fit, canvas)
+        blending = Blending(options.blend / 100, background) if options.blend else None
+        if options.defocus:
+            background = DefocusedBackground(background, LensBackground(options.defocus, aspect))
         rim = "white" if options.is_sticker and options.outline is None else options.outline
         outline = None if rim is None else parse_outline(str(rim))
         behind_placement = Placement.from_options(options.behind_place, options.behind_size, "center")
@@ -99,13 +107,14 @@ class RenderOptions(MaskAdjustments):
         aligns_object = options.object_place and placement and placement.place.is_aligned and placement.scale == 1
         return cls(
             **options.as_dict(MaskAdjustments),
-            background=open_background(background, options.fit, canvas),
+            background=background,
             premultiplied=options.premultiplied,
             invert=options.invert,
             hides_object=options.hiding is not None,
             behind=None if options.behind is None else open_behind(options.behind, canvas, behind_placement),
             title=None if options.title is None else Title(options, aspect),
             outline=None if outline and outline.width == 0 else outline,
+            blending=blending,
             placement=placement,
             aligner=ObjectAligner(placement.place) if placement and aligns_object else None,
             is_sticker=options.is_sticker,
@@ -204,6 +213,8 @@ def _render_layers(frame: SegmentedFrame, options: RenderOptions, read: _ImageRe
 
     if is_composite and options.hides_object:  # the cover of a hidden object has to reach into bars and boxes
         return draw(*_move_object(frame, replace(options, untouched=()), hides_object=True))
+    if is_composite and options.blending:
+        options.blending.follow(frame)
     new_bars = None
     if is_composite and not options.background.is_of_frame and has_blurred_bars(frame):
         # Such bars show the old surroundings once more, so the new background spans them too.
@@ -233,7 +244,7 @@ def _render_background(
     """Return a background with planes like those of the image; None if it is transparent."""
     if len(image) > 1:
         return list(source.render_planes(list(image), time, excluded))
-    if (rgb := source.render(image[0], time, excluded)) is None:
+    if (rgb := source.in_color_space(color_space).render(image[0], time, excluded)) is None:
         return None
     return [np.ascontiguousarray(rgb if rgb.dtype == image[0].dtype else from_sdr(rgb, color_space))]
 
@@ -369,7 +380,10 @@ def _draw_composite(frame: SegmentedFrame, options: RenderOptions, image: Layer,
 
     if isinstance(options.background, OriginalBackground):  # the frame stays exactly as it is where nothing is between
         return blend(image, place(between.colors), between.alpha) if between else image
-    return place(blend(background, *between) if between else background)
+    background = blend(background, *between) if between else background
+    if options.blending:
+        image = options.blending.apply(frame.index, image, color_space, alpha, background)
+    return place(background)
 
 
 def _find_excluded(alpha: NDArray[np.uint8], options: RenderOptions) -> NDArray[np.uint8]:

@@ -85,6 +85,8 @@ def _find_windows(
     shots: list[list[Window]] = []  # the windows around the object in the frames of each shot
     max_seconds, end = options.messenger.max_seconds if options.messenger else math.inf, math.inf
     for frame in segmented:
+        if options.blending:  # the crop lacks the light of the scene
+            options.blending.follow(frame)
         alpha = render_matte(frame.with_edits(), options)
         mask = alpha > 127  # the gap around the rim has room for a soft fringe
         if mask.any() and options.messenger and end == math.inf:

@@ -100,9 +100,14 @@ class RGBConverter:
         return np.asarray(rgb.to_ndarray())
 
 
+def is_high_range(tags: ColorSpace) -> bool:
+    """Whether a color space is one of HDR, with light above the white of SDR."""
+    return tags.transfer in _HDR_LIGHT
+
+
 def _is_wide(tags: ColorSpace) -> bool:
     """Whether a color space has more light or colors than BT.709."""
-    return tags.transfer in _HDR_LIGHT or _to_bt709(tags.primaries) is not None
+    return is_high_range(tags) or _to_bt709(tags.primaries) is not None
 
 
 def _matrix(picture: VideoFrame, is_hdr: bool) -> int:
@@ -125,7 +130,7 @@ def to_sdr(code: NDArray[np.uint16], tags: ColorSpace) -> NDArray[np.uint8]:
     image = np.empty(code.shape, np.uint8)
     for top in range(0, len(code), _ROWS):
         linear = _linear(code[top : top + _ROWS], curve, matrix)
-        if tags.transfer in _HDR_LIGHT:
+        if is_high_range(tags):
             red, green, blue = cv2.split(linear)
             linear *= _gain(np.asarray(cv2.max(cv2.max(red, green), blue), np.float32))[..., None]
         roots = np.sqrt(np.clip(linear, 0, 1))
