@@ -198,7 +198,7 @@ def test_ambiguous_palettes_cause_a_warning(tmp_path: Path) -> None:
         convert_masks(tmp_path / "void", tmp_path / "out")
     (tmp_path / "white").mkdir()
     write_palette(tmp_path / "white" / "0.png", labels, np.full((256, 3), 255, np.uint8))
-    with pytest.warns(UserWarning, match="1 palettes do not begin with black"):
+    with pytest.warns(UserWarning, match="a palette does not begin with black"):
         convert_masks(tmp_path / "white", tmp_path / "out")
 
 

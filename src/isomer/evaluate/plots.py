@@ -8,11 +8,11 @@ import cv2
 import numpy as np
 from numpy.typing import NDArray
 
-from isomer.datasets.masks import Mask
 from isomer.errors import printable, require
 from isomer.evaluate import MEASURES
 from isomer.evaluate.reading import PredictionReader
 from isomer.evaluate.results import Evaluation
+from isomer.media.annotations.mask_interpreter import Mask
 from isomer.media.writing.own_files import find_other_image
 from isomer.system.files import atomic_path
 

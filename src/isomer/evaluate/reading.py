@@ -7,9 +7,10 @@ import cv2
 import numpy as np
 from numpy.typing import NDArray
 
-from isomer.datasets.masks import LOSSY, find_black
+from isomer.datasets.masks import LOSSY
 from isomer.errors import InputError
-from isomer.media.annotations.mask_image import is_lossy
+from isomer.media.annotations.mask_image import has_only_grays, is_lossy, read_palette
+from isomer.media.annotations.mask_interpreter import find_black
 from isomer.media.images import png
 from isomer.media.images.files import MAX_PIXELS, decode_palette, decode_unchanged, read_bytes
 from isomer.metrics.levels import LEVELS
@@ -65,10 +66,9 @@ class PredictionReader:
 def _decode_palette_as_map(data: bytes, path: Path, max_pixels: int) -> NDArray[np.uint8]:
     """Decode a palette PNG to uint8 [H, W]: 255 for all objects, or the levels if the palette has only grays."""
     indices = decode_palette(data, path, max_pixels)
-    palette = png.parse(data).chunks.get(b"PLTE", b"")
-    red, green, blue = palette[0::3], palette[1::3], palette[2::3]
-    if red == green == blue and any(red):  # programs that shrink PNGs save gray maps in this way
-        return np.frombuffer(red.ljust(LEVELS, b"\0"), np.uint8)[indices]
+    palette = read_palette(data)
+    if has_only_grays(palette) and palette.any():  # programs that shrink PNGs save gray maps in this way
+        return np.asarray(palette[:, 0][indices], np.uint8)
     return np.asarray((indices != find_black(palette)) * np.uint8(255), np.uint8)
 
 

@@ -14,8 +14,8 @@ import torch
 from lightning_fabric import Fabric
 from torch import Tensor
 
-from isomer.datasets.masks import UNKNOWN
 from isomer.errors import InputError, brief
+from isomer.media.annotations.mask_image import UNKNOWN
 from isomer.model.checkpoint import save_model
 from isomer.model.network import Isomer
 from isomer.system.files import atomic_path, lock_folder

@@ -6,9 +6,9 @@ import cv2
 import numpy as np
 from numpy.typing import NDArray
 
-from isomer.datasets.masks import UNKNOWN
 from isomer.datasets.synthetic.composition import Composition, Kind, blend
 from isomer.datasets.synthetic.scene import Image, Mask
+from isomer.media.annotations.mask_image import UNKNOWN
 
 _Field = NDArray[np.float32]  # motion in pixels on a coarse grid, [h, w, 2]
 
