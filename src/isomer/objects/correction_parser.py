@@ -11,9 +11,10 @@ from typing import Any
 import numpy as np
 
 from isomer.errors import ArgumentError, InputError
-from isomer.media.annotations.mask_sequences import read_mask
-from isomer.media.annotations.rle import RLE, encode_rle
+from isomer.media.annotations.painted_mask import read_painted_mask
+from isomer.media.annotations.rle import encode_rle
 from isomer.media.frame import FrameSource
+from isomer.media.labels import object_ids
 from isomer.media.reading.sampling import resolve_timecode
 from isomer.objects.corrections import Correction
 from isomer.objects.tracked_object import FrameTime
@@ -60,7 +61,7 @@ def parse_corrections(
             entry, value = entries[find_frame(text)], text.rpartition("@")[0]
             if argument in entry:
                 raise ValueError(f"the frame has a {argument} already; give one")
-            entry[argument] = _read_mask(value, size, max_pixels) if argument == "mask" else _parse_box(value, size)
+            entry |= _read_mask(value, size, max_pixels) if argument == "mask" else {"box": _parse_box(value, size)}
             Correction.from_dict({"frame": 0, argument: entry[argument]})
 
     for argument, texts in {"add": add, "remove": remove, "box": box, "mask": mask, "redraw": redraw}.items():
@@ -104,14 +105,18 @@ def _find_frame(frame_times: Sequence[FrameTime], source: FrameSource | None, te
     return frame_times[position_of(frame_times, parse_time(time))].index
 
 
-def _read_mask(path: str, size: tuple[int, int] | None, max_pixels: int) -> RLE:
-    """Return the mask in an image file as run lengths."""
-    mask = read_mask(Path(path), max_pixels)
-    height, width = mask.shape
-    if size and mask.any() and abs(width * size[1] / (height * size[0]) - 1) > _SAME_SHAPE:
+def _read_mask(path: str, size: tuple[int, int] | None, max_pixels: int) -> dict[str, Any]:
+    """Return the entries of a correction for the mask in an image file."""
+    labels, states_ids = read_painted_mask(Path(path), max_pixels)
+    height, width = labels.shape
+    if size and labels.any() and abs(width * size[1] / (height * size[0]) - 1) > _SAME_SHAPE:
         shapes = f"{width}x{height} but the video is {size[0]}x{size[1]}"
         warnings.warn(f"{path}: {shapes}; the mask is stretched to the frame", stacklevel=4)
-    return encode_rle(mask.astype(np.uint8))
+    numbers = object_ids(labels)
+    if len(numbers) == 1 and (not states_ids or numbers[0] in (1, 255)):  # many tools give these to any object
+        numbers = []
+    colors = [{"mask": encode_rle((labels == n).view(np.uint8)), "number": n if states_ids else None} for n in numbers]
+    return {"mask": encode_rle(np.minimum(labels, 1)), "mask_colors": colors}
 
 
 def _parse_box(text: str, size: tuple[int, int] | None) -> tuple[float, ...]:

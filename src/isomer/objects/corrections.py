@@ -11,7 +11,7 @@ from isomer.media.images.files import MAX_PIXELS
 RETIRED_KEYS = "holds", "follows", "detail"
 """Keys that stored corrections may have, and that have no effect."""
 
-OPTIONAL_KEYS = "redraw", "meaning", "brush", "select", "start", "end", "for_cover"
+OPTIONAL_KEYS = "mask_colors", "redraw", "meaning", "brush", "select", "start", "end", "for_cover"
 """Keys that a stored correction has only if they differ from their defaults."""
 
 
@@ -27,6 +27,18 @@ class Stroke(NamedTuple):
     points: tuple[tuple[float, float], ...]
     radius: float
     erase: bool = False
+
+
+class MaskColor(NamedTuple):
+    """The pixels of a painted mask that have one color.
+
+    Attributes:
+        mask: The pixels, as run lengths like those of the whole mask.
+        object_id: The ID that the color stands for in its file; None if it is just any color.
+    """
+
+    mask: dict[str, Any]
+    object_id: int | None = None
 
 
 @dataclass(frozen=True)
@@ -48,6 +60,7 @@ class Correction:
         start: Index of the first frame that it may change; None to go back for as long as the flaw lasts.
         end: Index of the last frame that it may change; None to go on for as long as the flaw lasts.
         for_cover: Whether it is made for an output that hides objects. Only then can it uncover anything there.
+        mask_colors: The colors of `mask`, if it tells objects apart.
     """
 
     frame: int
@@ -63,6 +76,7 @@ class Correction:
     start: int | None = None
     end: int | None = None
     for_cover: bool = False
+    mask_colors: tuple[MaskColor, ...] = ()
 
     @property
     def changes_frame(self) -> bool:
@@ -95,6 +109,7 @@ class Correction:
         """Return the correction as in project files; the keys never change."""
         content = {"number" if name == "object_id" else name: value for name, value in vars(self).items()}
         content["brush"] = self.brush and self.brush._asdict()
+        content["mask_colors"] = tuple({"mask": mask, "number": number} for mask, number in self.mask_colors)
         unset = [key for key in OPTIONAL_KEYS if content[key] == getattr(Correction, key)]
         return {key: value for key, value in content.items() if key not in unset}
 
@@ -120,7 +135,10 @@ class Correction:
             start=_read_integer(content.get("start")),
             end=_read_integer(content.get("end")),
             for_cover=content.get("for_cover") is True,
+            mask_colors=tuple(_read_color(color, mask) for color in content.get("mask_colors", ())),
         )
+        if len(correction.mask_colors) > 255:
+            raise ValueError("a mask of more than 255 colors")
         if correction.object_id is not None and not 1 <= correction.object_id <= 255:
             raise ValueError("object IDs must be 1 to 255")
         if not correction.includes(correction.frame):
@@ -143,6 +161,14 @@ def _read_box(x: float, y: float, width: float, height: float) -> tuple[float, f
     if not (x >= 0 and y >= 0 and width > 0 and height > 0 and x + width <= 1 and y + height <= 1):
         raise ValueError("a box outside the frame; give x, y, width and height as fractions of it")
     return x, y, width, height
+
+
+def _read_color(content: dict[str, Any], whole: dict[str, Any] | None) -> MaskColor:
+    color = MaskColor(content["mask"], _read_integer(content.get("number")))
+    if whole is None or list(color.mask["size"]) != list(whole["size"]):
+        raise ValueError("mask_colors need a mask of their size")
+    decode_rle(color.mask["size"], color.mask["counts"])
+    return color
 
 
 def _read_stroke(content: dict[str, Any]) -> Stroke:

@@ -8,14 +8,15 @@ import numpy as np
 
 from isomer.errors import InputError
 from isomer.masks import Mask, iou, to_logits
-from isomer.media.labels import MAX_ID, resize_labels
+from isomer.media.labels import MAX_ID, LabelMap, object_ids, resize_labels
 from isomer.objects.corrections import Correction
-from isomer.objects.geometry import Point, cell_at, coverage, distance_to, draw_box, draw_points, subtract
+from isomer.objects.geometry import Point, cell_at, coverage, distance_to, draw_box, draw_points, remove_thin, subtract
 from isomer.objects.rules import RULES
 from isomer.objects.tracking.outline import outline_box
 from isomer.pipeline.editing.drawing import create_patch, draw_flaw, draw_nothing, draw_object, give_id, soften
 from isomer.pipeline.editing.layers import SAME_OBJECT, Layers
 from isomer.pipeline.editing.marks import spare_marks
+from isomer.pipeline.editing.painted_objects import assign_painted, list_covered
 from isomer.pipeline.editing.painting import is_painted, read_painted
 from isomer.pipeline.editing.parts import RIM, grow, split_flaws
 from isomer.pipeline.editing.target import Change, Target
@@ -212,7 +213,7 @@ class _CorrectionReader:
         if not mask.any():
             return None
         change = Change.TAKE if self._takes else Change.REPLACE
-        known_id = next(iter(_list_covered(layers, mask) or _list_covered(layers, inside)), 0)
+        known_id = next(iter(list_covered(layers, mask) or list_covered(layers, inside)), 0)
         return Target(self._position, mask, change, self._choose_id(known_id), is_whole=True)
 
     # Strokes and masks
@@ -236,27 +237,57 @@ class _CorrectionReader:
         return [Target(self._position, stroke, Change.ADD, object_id) if adds else self._erase(seen, stroke)]
 
     def _paint_mask(self) -> list[Target]:
-        """Replace the objects that a mask shows. If it leaves these as they are, or is empty, the others go."""
+        """Replace the objects that a mask shows. If it leaves these as they are, the others go."""
         correction, layers = self._correction, Layers(self._workspace.results, self._position)
         painted = read_painted(correction, layers.shape)
         if self._takes:
             return self._take_painted(layers, painted)
-        ids = [correction.object_id] if correction.object_id else _list_covered(layers, painted)
-        object_id = self._choose_id(ids[0] if ids else 0) if painted.any() else 0
-        own, before = layers.mask_of(*ids), self._workspace.read_layers(self._position)
+        labels = self._label_painted(layers, painted)
+        own = layers.mask_of(*[correction.object_id] if correction.object_id else list_covered(layers, painted))
+        added, erased = painted & ~layers.main_mask, own & ~painted
+        recolored = painted & layers.mask & (labels != layers.owners) & (not correction.object_id)
+        targets = self._list_painted(layers, labels, erased, recolored)
+        others = layers.main_mask & ~own & ~painted
+        is_unchanged = sum(target.mask.mean() for target in targets) < _NEGLIGIBLE * others.mean()
+        if own.any() and is_unchanged and not correction.object_id:
+            erased |= others
+            targets = self._list_painted(layers, labels, erased, recolored)
+        patch = create_patch(layers, added, erased, int(labels.max()))
+        is_labeled = (painted & ~layers.mask) | recolored
+        self._store(patch._replace(ids=np.where(is_labeled, labels, patch.ids)))
+        return targets
+
+    def _label_painted(self, layers: Layers, painted: Mask) -> LabelMap:
+        """Return the object ID of each pixel of a mask."""
+        labels = np.zeros(layers.shape, np.uint8)
+        if not self._correction.object_id:
+            known_ids = [obj.id for obj in self._workspace.results.objects.objects]
+            labels = assign_painted(layers, self._correction, painted, known_ids)
+        if (is_new := painted & (labels == 0)).any():
+            labels[is_new] = self._choose_id(0)
+        return labels
+
+    def _list_painted(self, layers: Layers, labels: LabelMap, erased: Mask, recolored: Mask) -> list[Target]:
+        """Return the targets of a mask: whole objects that the frame lacks, flaws, and what goes to another object."""
+        before = self._workspace.read_layers(self._position)
         # What merely repeats the outline of an output is no flaw, although the map has another.
         is_shown = self._workspace.read_alpha(self._position) > 0.5
-        added, erased = painted & ~layers.main_mask, own & ~painted
-        missing, visible = self._to_map(added) & ~is_shown, is_shown | ~before.main_mask
-        targets = self._list_flaws(before, missing, self._to_map(erased) & visible, object_id)
-        others = layers.main_mask & ~own & ~painted
-        if painted.any() and not own.any():
-            targets = [Target(self._position, self._to_map(painted), Change.ADD, object_id, is_whole=True)]
-        elif not correction.object_id and sum(flaw.mask.mean() for flaw in targets) < _NEGLIGIBLE * others.mean():
-            erased |= others
-            targets = self._list_flaws(before, missing, self._to_map(erased) & visible, object_id)
-        self._store(create_patch(layers, added, erased, object_id))
-        return targets if painted.any() else []  # an empty mask hides the objects in this frame only
+        excess = self._to_map(erased) & (is_shown | ~before.main_mask)
+        common, wholes, flaws = before.mask & ~excess, [], []
+        for object_id in object_ids(labels):
+            pixels = labels == object_id
+            taken = remove_thin(self._to_map(pixels & recolored), 2 * RIM + 1)
+            if not layers.mask_of(object_id).any():
+                change = Change.TAKE if taken.any() else Change.ADD
+                wholes.append(Target(self._position, self._to_map(pixels), change, object_id, is_whole=True))
+                continue
+            if taken.any():
+                wholes.append(Target(self._position, taken, Change.TAKE, object_id, is_whole=True))
+            missing = self._to_map(pixels & ~layers.main_mask) & ~is_shown
+            flaws += [Target(self._position, flaw, Change.ADD, object_id) for flaw in split_flaws(missing, common)]
+        flaws += [self._erase(before, flaw) for flaw in split_flaws(excess, common)]
+        largest = sorted(flaws, key=lambda flaw: -flaw.mask.sum())[:_MAX_FLAWS]
+        return wholes + [flaw for flaw in largest if flaw.mask.sum() >= _MIN_FLAW * largest[0].mask.sum()]
 
     def _clear_frame(self) -> list[Target]:
         layers = self._workspace.read_layers(self._position)
@@ -268,14 +299,6 @@ class _CorrectionReader:
         object_id = self._choose_id(0)
         self._store(give_id(create_patch(layers, added=painted), painted, object_id))
         return [Target(self._position, self._to_map(painted), Change.TAKE, object_id, is_whole=True)]
-
-    def _list_flaws(self, layers: Layers, missing: Mask, excess: Mask, object_id: int) -> list[Target]:
-        """Return the largest flaws that a mask mends in a frame."""
-        common = layers.mask & ~excess
-        targets = [Target(self._position, flaw, Change.ADD, object_id) for flaw in split_flaws(missing, common)]
-        targets += [self._erase(layers, flaw) for flaw in split_flaws(excess, common)]
-        largest = sorted(targets, key=lambda target: -target.mask.sum())[:_MAX_FLAWS]
-        return [target for target in largest if target.mask.sum() >= _MIN_FLAW * largest[0].mask.sum()]
 
     def _erase(self, layers: Layers, erased: Mask) -> Target:
         """Return the target of pixels that are painted away."""
@@ -317,10 +340,3 @@ class _CorrectionReader:
 def _is_large(removed: Mask, layers: Layers) -> bool:
     """Whether the tracker of whole objects can be trusted with one. It would lose a small one to its neighbor."""
     return bool(coverage(removed, layers.mask) >= RULES.min_share and removed.mean() >= _MIN_WHOLE)
-
-
-def _list_covered(layers: Layers, mask: Mask) -> list[int]:
-    """Return the IDs of the objects that have much in common with a mask, by the number of these pixels."""
-    counts = np.bincount(layers.owners[layers.mask & mask], minlength=1)
-    ids = [int(n) for n in np.argsort(-counts, kind="stable") if n and counts[n]]
-    return [n for n in ids if max(coverage(mask, own := layers.mask_of(n)), coverage(own, mask)) > RULES.min_share]

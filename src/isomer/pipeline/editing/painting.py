@@ -1,6 +1,7 @@
 """Strokes and masks. In their own frame they change exactly what was painted: in the map, and again in alpha."""
 
 from itertools import pairwise
+from typing import Any
 
 import cv2
 import numpy as np
@@ -36,7 +37,16 @@ def read_painted(correction: Correction, shape: tuple[int, ...]) -> Mask:
     if correction.brush:
         return draw_stroke(correction.brush, shape) > 127
     assert correction.mask
-    mask = (decode_rle(**correction.mask) > 0) * np.uint8(255)
+    return _decode_mask(correction.mask, shape)
+
+
+def read_colors(correction: Correction, shape: tuple[int, ...]) -> list[Mask]:
+    """Return the pixels of each color of a correction's mask in a shape."""
+    return [_decode_mask(color.mask, shape) for color in correction.mask_colors]
+
+
+def _decode_mask(run_lengths: dict[str, Any], shape: tuple[int, ...]) -> Mask:
+    mask = (decode_rle(**run_lengths) > 0) * np.uint8(255)
     is_larger = mask.size > shape[0] * shape[1]
     return np.asarray(
         cv2.resize(mask, shape[::-1], interpolation=cv2.INTER_AREA if is_larger else cv2.INTER_LINEAR) > 127

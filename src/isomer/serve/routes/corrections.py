@@ -48,6 +48,15 @@ class RunLengths(BaseModel):
         return self
 
 
+class MaskColor(BaseModel):
+    """The pixels of a mask that have one color."""
+
+    model_config = ConfigDict(extra="forbid", strict=True)
+
+    mask: RunLengths
+    number: Annotated[int, Field(ge=1, le=255)] | None = Field(None, description="ID that the color stands for")
+
+
 class CorrectionRequest(BaseModel):
     """A correction of one frame; see `isomer.objects.corrections`."""
 
@@ -60,6 +69,7 @@ class CorrectionRequest(BaseModel):
         None, description="box around the whole object: x, y, width and height as fractions"
     )
     mask: RunLengths | None = Field(None, description="whole mask of the object")
+    mask_colors: list[MaskColor] = Field([], max_length=255, description="the pixels of `mask` by their colors")
     brush: Brush | None = Field(None, description="stroke that adds or erases what it covers")
     number: Annotated[int, Field(ge=1, le=255)] | None = Field(
         None, description="ID of the object (default: the nearest)"
@@ -82,6 +92,8 @@ class CorrectionRequest(BaseModel):
             raise PydanticCustomError("empty", "empty; give points to add or to remove, or a box")
         if self.brush and (self.add or self.remove or self.box or self.mask):
             raise PydanticCustomError("brush", "a brush comes alone; send the rest as another correction")
+        if any(self.mask is None or color.mask.size != self.mask.size for color in self.mask_colors):
+            raise PydanticCustomError("colors", "mask_colors need a mask of their size; send it with them")
         if self.new_object and (self.number or self.redraw or self.remove or (self.brush and self.brush.erase)):
             raise PydanticCustomError("new", "new_object only adds; send points to add, a box, a mask or a brush")
         of_selection = {"frame", "add", "select", "meaning", "start", "end", "for_cover"}
@@ -136,4 +148,6 @@ def describe_correction() -> dict[str, Any]:
     definitions = schema.pop("$defs")
     for name, model in (("mask", RunLengths), ("brush", Brush)):
         schema["properties"][name]["anyOf"][0] = definitions[model.__name__]
+    definitions["MaskColor"]["properties"]["mask"] = definitions["RunLengths"]
+    schema["properties"]["mask_colors"]["items"] = definitions["MaskColor"]
     return schema
