@@ -366,7 +366,7 @@ def _show(axis: Axes, picture: NDArray[Any]) -> None:
 
 
 def _save(name: str, picture: NDArray[Any]) -> None:
-    write_image(_IMAGES / name, picture)
+    write_image(_IMAGES / name, picture, overwrite=True)
     _report(_IMAGES / name)
 
 

@@ -1,17 +1,20 @@
 """Ranges, lists and sheets of corrections, and deleting them: in the command, in Python and in the project file."""
 
 import json
+import shutil
 from pathlib import Path
 
 import numpy as np
 import pytest
 from flawed_results import ON_PAW, ON_SHADOW, PAW, SHADOW, list_frames_with, save_flawed_project
+from stand_ins.disks import after_creating_partial_output
 
 from isomer.cli.main import main
 from isomer.errors import InputError
 from isomer.media.images.files import read_image
 from isomer.objects.corrections import Correction
 from isomer.pipeline import add_corrections, open_project
+from isomer.pipeline.results.project import find_video, lock_project, read_project
 
 ADD_PAW, REMOVE_SHADOW = "--add 84,155@3", "--remove 48,67@5"
 PROJECT = Path("clip.isomer.json")
@@ -137,6 +140,46 @@ def test_a_video_without_a_project_is_not_segmented_to_look_at_its_corrections(c
     assert main(["correct", "clip", *arguments.split()]) == 2
     assert "has no corrections yet" in capsys.readouterr().err
     assert not PROJECT.exists()
+
+
+@pytest.mark.parametrize("arguments", ["--undo", "--delete 1", "--end 3", REMOVE_SHADOW])
+def test_a_command_that_fails_at_its_sheet_has_changed_nothing(correct, arguments):
+    correct(ADD_PAW)
+    before = read_files()
+    after_creating_partial_output(lambda _: Path("sheet.png").mkdir(exist_ok=True))
+    assert main(["correct", str(PROJECT), *arguments.split(), "--sheet", "sheet.png"]) == 2
+    assert read_files() == before
+
+
+def test_a_first_correction_that_fails_leaves_no_project(color_network, capsys):
+    video = find_video(PROJECT, read_project(PROJECT))
+    for path in Path().glob("*.isomer.*"):
+        path.unlink()
+    before = read_files()
+    assert main(["correct", str(video), "--add", "84,155@99"]) == 2
+    assert "84,155@99" in capsys.readouterr().err
+    assert read_files() == before
+
+
+def test_the_list_and_the_sheet_need_no_lock(correct, tmp_path_factory):
+    correct(ADD_PAW)
+    sheet = tmp_path_factory.mktemp("elsewhere") / "sheet.png"
+    with lock_project(PROJECT.absolute()):  # under another spelling it is the lock of another command
+        assert correct(f"--list --sheet {sheet}")[0].startswith("correction 1")
+        assert main(["correct", str(PROJECT), "--undo"]) == 2
+    assert sheet.exists()
+
+
+def test_a_video_that_is_copied_with_its_project_is_corrected_by_itself(correct):
+    correct(ADD_PAW)
+    video = find_video(PROJECT, read_project(PROJECT))
+    copy = video.copy(video.with_stem("copy"))
+    for path in Path().glob("clip.isomer.*"):
+        shutil.copy(path, path.name.replace("clip", "copy"))
+    assert main(["correct", str(copy), *REMOVE_SHADOW.split()]) == 0
+    project = read_project("copy.isomer.json")
+    assert (len(read_project(PROJECT).corrections), len(project.corrections)) == (1, 2)
+    assert find_video(Path("copy.isomer.json"), project) == copy
 
 
 def test_python_limits_and_deletes_by_the_numbers_before_the_call():

@@ -2,7 +2,7 @@ import os
 import subprocess
 import sys
 from collections.abc import Iterator
-from contextlib import ExitStack, contextmanager
+from contextlib import ExitStack, contextmanager, suppress
 from pathlib import Path
 
 import pytest
@@ -12,10 +12,11 @@ from stand_ins.disks import lock_as_nfs_does, refuse_links, refuse_locks, refuse
 from stand_ins.limits import set_limits
 
 from isomer.errors import InputError
-from isomer.system.files import FileTransaction, atomic_path, remove_partial_files
+from isomer.system.files import FileTransaction, atomic_path, remove_partial_files, undo_on_error
 
 LONG = "x" * 251 + ".mp4"
 
+posix_only = pytest.mark.skipif(sys.platform == "win32", reason="Windows has no modes, and links need a privilege")
 windows_only = pytest.mark.skipif(sys.platform != "win32", reason="other systems replace open and read-only files")
 
 
@@ -275,3 +276,67 @@ def test_partial_files_stay_on_a_file_system_without_locks(tmp_path: Path) -> No
         partial_path.write_text("first")
         write_again(tmp_path)
     assert read_tree(tmp_path) == {"clip.mp4": "first", "masks": None, "new": None}
+
+
+@posix_only
+@pytest.mark.parametrize("mode", [0o600, 0o664, 0o444])
+def test_a_replaced_file_keeps_its_mode(mode: int, tmp_path: Path) -> None:
+    files = tmp_path / "a.mp4", tmp_path / "masks/0.png"
+    (tmp_path / "masks").mkdir()
+    for file in files:
+        file.write_text("old")
+        file.chmod(mode)
+    with FileTransaction() as transaction:
+        hidden = transaction.file(files[0])
+        assert hidden.stat().st_mode & 0o077 == mode & 0o077
+        hidden.write_text("new")
+        (transaction.folder(tmp_path / "masks") / "0.png").write_text("new")
+    assert [(file.read_text(), file.stat().st_mode & 0o777) for file in files] == [("new", mode)] * 2
+
+
+@posix_only
+def test_a_link_stays_and_its_file_is_replaced(tmp_path: Path) -> None:
+    for name in "masks", "disk":
+        (tmp_path / name).mkdir()
+    links = {"a.mp4": "disk/a", "b.mp4": "disk/missing", "masks/0.png": "../disk/0", "masks/1.png": "../disk/1"}
+    for link, target in links.items():
+        (tmp_path / link).symlink_to(target)
+    for name in "a01":
+        (tmp_path / "disk" / name).write_text("old")
+    with FileTransaction() as transaction:
+        folder = transaction.folder(tmp_path / "masks")
+        for name in "a.mp4", "b.mp4":
+            transaction.file(tmp_path / name).write_text(name)
+        for name in "0.png", "1.png":
+            (folder / name).write_text(name)
+    assert {link: str((tmp_path / link).readlink()) for link in links} == links
+    assert read_tree(tmp_path / "disk") == {"a": "a.mp4", "missing": "b.mp4", "0": "0.png", "1": "1.png"}
+
+
+@posix_only
+def test_a_link_to_a_pipe_is_refused(tmp_path: Path) -> None:
+    os.mkfifo(tmp_path / "pipe")
+    (tmp_path / "a.png").symlink_to("pipe")
+    with pytest.raises(InputError, match="no file"), atomic_path(tmp_path / "a.png"):
+        pass
+    assert (tmp_path / "pipe").is_fifo()
+
+
+@pytest.mark.parametrize("fails", [True, False])
+def test_finished_transactions_are_taken_back_after_a_later_error(fails: bool, tmp_path: Path) -> None:
+    def write(name: str, text: str) -> None:
+        with atomic_path(tmp_path / name) as hidden:
+            hidden.write_text(text)
+
+    write("old", "first")
+    with suppress(KeyError), undo_on_error(tmp_path / "old", tmp_path / "new"):
+        write("old", "second")
+        write("old", "third")
+        with undo_on_error(tmp_path / "new"):
+            write("new", "first")
+        write("cache", "first")
+        assert (tmp_path / "old").read_text() == "third"
+        if fails:
+            raise KeyError
+    expected = {"old": "first"} if fails else {"old": "third", "new": "first"}
+    assert read_tree(tmp_path) == expected | {"cache": "first"}

@@ -18,12 +18,13 @@ from isomer.batch.task_queue import ProgressCallback, TaskQueue
 from isomer.batch.worker import BatchWorker
 from isomer.errors import InputError, how_to_install, require
 from isomer.media import OUTPUT_FORMATS
-from isomer.media.writing.formats import refuse_foreign, warn_unused_options
+from isomer.media.writing.formats import warn_unused_options
 from isomer.options.output_settings import has_removed_model, resume_options
 from isomer.pipeline.storage.inputs import fingerprint_model, fingerprint_program, list_layer_files
 from isomer.system.files import lock_folder, remove_partial_files
 from isomer.system.fingerprint import fingerprint
 from isomer.system.recorded_warnings import record_warnings
+from isomer.system.replacing import refuse_foreign
 from isomer.system.stored_formats import BATCH_MANIFEST
 
 _SHARD_FOLDER = ".isomer-parts"
@@ -75,7 +76,7 @@ def segment_batch(
         settings: Options of the outputs.
         resources: Workers, and the cluster they run on.
         retry_failed: Try videos again that failed in an earlier run.
-        overwrite: Whether outputs may replace files that Isomer has not written.
+        overwrite: Whether outputs may replace files that somebody else has written or changed.
         started: Called with the number of videos to segment, once inputs and output are checked and Ray has started.
         progress: Called after each video with the video, its record and the number of remaining videos.
 
@@ -105,12 +106,13 @@ def segment_batch(
                 problem = "was begun with a model that no longer comes with Isomer"
                 remedy = f"finished videos stay, and the others get {settings.model or 'the default model'}"
                 warnings.warn(f"{output}: {problem}; {remedy}", stacklevel=2)
-            queue = TaskQueue(pending, manifest, settings.shard, resources.retries, output / _SHARD_FOLDER, progress)
+            shards = output / _SHARD_FOLDER
+            queue = TaskQueue(pending, manifest, settings.shard, resources.retries, shards, progress, overwrite)
             stack.callback(_clean_up, queue, manifest, settings)  # once the workers have ended
             with _choose_workers(len(pending), settings, resources) as run:
                 started(len(pending))
                 run(queue)
-                shutil.rmtree(output / _SHARD_FOLDER, ignore_errors=True)
+                shutil.rmtree(shards, ignore_errors=True)
     states = [manifest[video].state for video in videos]
     done = [manifest[video] for video in pending if manifest[video].state is VideoState.done]
     return BatchSummary(

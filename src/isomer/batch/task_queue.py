@@ -27,6 +27,7 @@ class TaskQueue:
     retries: int  # see `Resources`
     shard_folder: Path
     progress: ProgressCallback
+    overwrite: bool = False  # see `segment_batch`
 
     def __post_init__(self) -> None:
         self._tasks = deque(Task(video, "segment") for video in self.videos)
@@ -41,6 +42,7 @@ class TaskQueue:
     def next(self) -> Task:
         """Remove and return the next task."""
         task = self._tasks.popleft()
+        task.overwrite = self.overwrite
         self.started.add(task.video)
         return task
 

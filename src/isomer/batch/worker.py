@@ -33,6 +33,7 @@ from isomer.pipeline.storage.stored_parts import StoredWork, append_part, is_int
 from isomer.runtime import Runtime
 from isomer.system.files import atomic_path, remove_partial_files, report_write_errors
 from isomer.system.recorded_warnings import capture_warnings
+from isomer.system.replacing import allow_overwriting
 
 _log = logging.getLogger(__name__)
 
@@ -45,6 +46,7 @@ class Task:
     method: str  # name of the method of `BatchWorker`
     arguments: tuple[object, ...] = ()  # arguments of the method after the video
     crashes: int = 0  # number of workers that crashed on the task
+    overwrite: bool = False  # whether its outputs may replace any file
 
 
 @dataclass(frozen=True)
@@ -108,7 +110,7 @@ class BatchWorker:
     def run(self, task: Task) -> Outcome:
         """Run a task; an error is part of its outcome."""
         start = time.perf_counter()
-        with capture_warnings() as captured:
+        with capture_warnings() as captured, allow_overwriting(task.overwrite):
             try:
                 result: Result = getattr(self, task.method)(task.video, *task.arguments)
             except InputError as error:

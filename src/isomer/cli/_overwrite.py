@@ -50,7 +50,7 @@ def confirm_overwrite(arguments: argparse.Namespace, *outputs: Path | None, form
 def _find_question(output: Path, formats: Sequence[str]) -> str:
     """Return what to ask about an output, or nothing if it replaces no file of the user."""
     from isomer.media import OUTPUT_FORMATS
-    from isomer.media.writing.own_files import is_written_by_isomer
+    from isomer.media.writing.own_files import find_other_file
     from isomer.pipeline.results.project import has_corrections, is_project
 
     if is_project(output) and has_corrections(output):  # a yes would not erase them; only --overwrite does
@@ -60,6 +60,5 @@ def _find_question(output: Path, formats: Sequence[str]) -> str:
     if not output.is_dir() or len(formats) != 1 or not OUTPUT_FORMATS[formats[0]].is_folder:
         return ""
     images = sorted(file for file in output.iterdir() if file.suffix in (".exr", ".png", ".tiff"))
-    others = (image.name for image in images if not is_written_by_isomer(image))
-    other = next(others, None)
+    other = next((image.name for image in images if find_other_file(image)), None)
     return f"contains other images, such as {other}; replace those of the same names?" if other else ""

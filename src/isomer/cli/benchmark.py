@@ -48,7 +48,8 @@ def run(arguments: argparse.Namespace) -> int:
 
     from isomer.cli.measuring import BenchmarkOptions, benchmark, machine
     from isomer.cli.measuring.plot import plot_stages
-    from isomer.system.files import atomic_path
+    from isomer.system.files import undo_on_error
+    from isomer.system.replacing import allow_overwriting, check_replaceable, save_file
 
     benchmark_options = parse_options(BenchmarkOptions, arguments)
     configurations = [parse_options(SegmenterOptions, arguments)]
@@ -56,7 +57,10 @@ def run(arguments: argparse.Namespace) -> int:
         configurations.append(replace(configurations[0], **_overrides(arguments.against)))
     if arguments.plot:
         require("the plot", "plots", "matplotlib")
-    confirm_overwrite(arguments, arguments.plot, arguments.json if isinstance(arguments.json, Path) else None)
+    json_file = arguments.json if isinstance(arguments.json, Path) else None
+    overwrite = confirm_overwrite(arguments, arguments.plot, json_file)
+    with allow_overwriting(overwrite):
+        check_replaceable(arguments.plot, json_file)
     with tempfile.TemporaryDirectory(ignore_cleanup_errors=True) as folder:
         video = arguments.video or _rendered(Path(folder), benchmark_options.frames)
         measurements = benchmark(
@@ -65,12 +69,12 @@ def run(arguments: argparse.Namespace) -> int:
     summaries = [measurement.summary() for measurement in measurements]
     lines = [line for summary in summaries for line in _lines(summary)]
     figures = {"machine": machine(), "measurements": summaries}
-    if isinstance(arguments.json, Path):
-        with atomic_path(arguments.json) as temporary:
-            temporary.write_text(format_summary(arguments, figures))
     print_result(arguments, "\n".join(lines + _ratios(summaries)), **figures)
-    if arguments.plot:
-        plot_stages(summaries, arguments.plot)
+    with allow_overwriting(overwrite), undo_on_error(json_file):
+        if json_file:
+            save_file(json_file, format_summary(arguments, figures).encode())
+        if arguments.plot:
+            plot_stages(summaries, arguments.plot)
     return 0
 
 

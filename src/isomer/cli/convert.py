@@ -50,6 +50,7 @@ def run(arguments: argparse.Namespace) -> int:
     from isomer.media.convert import convert_masks
     from isomer.pipeline.projects import create_project_from_masks
     from isomer.pipeline.results.project import is_project
+    from isomer.system.replacing import allow_overwriting
 
     out = arguments.out
     if is_project(arguments.input):
@@ -64,7 +65,7 @@ def run(arguments: argparse.Namespace) -> int:
             raise InputError(f"{out}: a project cannot store inverted masks; use --invert with isomer segment")
         names = "threshold", "fps", "max_pixels", "bars"
         options = VideoOptions(**{name: getattr(arguments, name) for name in names})
-        with show_progress(not arguments.quiet):
+        with show_progress(not arguments.quiet), allow_overwriting(overwrite):
             count = create_project_from_masks(
                 arguments.input, arguments.video, out, options, arguments.fps, overwrite=arguments.overwrite
             )

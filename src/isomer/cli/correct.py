@@ -9,9 +9,11 @@ index, such as 80.
 from __future__ import annotations
 
 import argparse
+from collections.abc import Callable
+from contextlib import ExitStack, nullcontext
 from dataclasses import replace
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from isomer.cli._arguments import (
     add_json_argument,
@@ -23,10 +25,13 @@ from isomer.cli._arguments import (
 from isomer.cli._overwrite import add_overwrite_argument, confirm_overwrite
 from isomer.errors import ArgumentError, InputError
 from isomer.options import VideoOptions
-from isomer.system.files import FileTransaction, local_path
+from isomer.system.files import local_path, undo_on_error
 from isomer.system.progress import show_progress
 
 if TYPE_CHECKING:
+    import numpy as np
+    from numpy.typing import NDArray
+
     from isomer.objects.corrections import Correction
     from isomer.pipeline.results.project import Project
 
@@ -71,29 +76,53 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 
 def run(arguments: argparse.Namespace) -> int:
     """Change the corrections of the project file, and say which frames they reach."""
-    from isomer.media.images.files import check_image_suffix, write_image
+    from isomer.media.writing.sheets import open_sheet
+    from isomer.pipeline.results.project import lock_project
+    from isomer.system.replacing import allow_overwriting
+
+    path = _find_project(arguments)
+    may_replace_sheet = confirm_overwrite(arguments, arguments.sheet)
+    with ExitStack() as stack:
+        if _changes_corrections(arguments) or not (path.exists() or arguments.list or arguments.sheet):
+            stack.enter_context(lock_project(path))
+        stack.enter_context(undo_on_error(path, arguments.sheet))  # until the result is printed
+        sheet = open_sheet(arguments.sheet) if arguments.sheet else nullcontext()
+        with show_progress(not arguments.quiet), allow_overwriting(may_replace_sheet), sheet as write_sheet:
+            outcome = _correct(arguments, path, write_sheet)
+        _print_outcome(arguments, path, outcome)
+        print(end="", flush=True)
+    return 0
+
+
+class _Outcome(NamedTuple):
+    """What a command has done to a project; the entries are those of `_list_corrections`."""
+
+    before: Project
+    numbers: set[int]  # of the corrections that it has given or limited
+    earlier: list[dict[str, Any]]  # entries before it, if it removes some
+    listed: list[dict[str, Any]]  # entries after it
+
+
+def _correct(
+    arguments: argparse.Namespace, path: Path, write_sheet: Callable[[NDArray[np.uint8]], None] | None
+) -> _Outcome:
+    """Change the project as the arguments say, and draw the sheet if there is one."""
     from isomer.pipeline import open_project
     from isomer.pipeline.correction_sheet import draw_correction_sheet
-    from isomer.pipeline.results.project import lock_project
 
     options = VideoOptions.from_dict(vars(arguments) | {"start": None, "end": None})  # these two limit corrections
-    path = _find_project(arguments)
-    if arguments.sheet:
-        check_image_suffix(arguments.sheet)
-        confirm_overwrite(arguments, arguments.sheet)
-    # The lock holds from the question whether the project exists.
-    with show_progress(not arguments.quiet), lock_project(path), FileTransaction() as transaction:
-        sheet = arguments.sheet and transaction.file(arguments.sheet)  # a bad path is refused before anything changes
-        before = _read_or_create(arguments, path, options)
-        is_removing = arguments.undo or arguments.delete
-        earlier = _list_corrections(path, options) if is_removing else []
-        numbers = _change(arguments, path, before, options)
-        listed = _list_corrections(path, options)
-        if sheet:
-            with open_project(path, options) as opened:
-                everything = replace(opened.project.completed(options), keep=(), drop=())
-                first = min(numbers, default=1)
-                write_image(sheet, draw_correction_sheet(opened.frames, opened.results, everything, first))
+    before = _read_or_create(arguments, path, options)
+    earlier = _list_corrections(path, options) if arguments.undo or arguments.delete else []
+    numbers = _change(arguments, path, before, options)
+    if write_sheet:
+        with open_project(path, options) as opened:
+            everything = replace(opened.project.completed(options), keep=(), drop=())
+            write_sheet(draw_correction_sheet(opened.frames, opened.results, everything, min(numbers, default=1)))
+    return _Outcome(before, numbers, earlier, _list_corrections(path, options))
+
+
+def _print_outcome(arguments: argparse.Namespace, path: Path, outcome: _Outcome) -> None:
+    before, numbers, earlier, listed = outcome
     removed_numbers = {*arguments.delete, *[len(earlier)] * arguments.undo}
     removed = [entry for entry in earlier if entry["number"] in removed_numbers]
     shown = [entry for entry in listed if arguments.list or entry["number"] in numbers]
@@ -105,7 +134,6 @@ def run(arguments: argparse.Namespace) -> int:
     print_result(arguments, "\n".join(lines), project=path, corrections=len(listed), list=shown, deleted=removed)
     if numbers or removed or not listed:
         print_next_step(arguments, "to write the video", "isomer", "segment", path)
-    return 0
 
 
 def _find_project(arguments: argparse.Namespace) -> Path:
@@ -119,6 +147,7 @@ def _read_or_create(arguments: argparse.Namespace, path: Path, options: VideoOpt
     """Return the project at a path. If the input is a video that has none yet, it is segmented first."""
     from isomer.pipeline import find_objects
     from isomer.pipeline.results.project import find_video, read_project
+    from isomer.pipeline.results.project_video import is_same_video
 
     video = local_path(arguments.project)
     if video == path:
@@ -129,9 +158,15 @@ def _read_or_create(arguments: argparse.Namespace, path: Path, options: VideoOpt
             raise InputError(f"{video}: has no corrections yet; make one with --add or --remove")
         find_objects(video, options, path)
     project = read_project(path)
-    if find_video(path, project).resolve() != video.resolve():
+    is_copy = video.exists() and is_same_video(video, project.sample)
+    if not is_copy and find_video(path, project).resolve() != video.resolve():
         raise InputError(f"{path}: is the project of another video; rename it, or give a project file")
     return project
+
+
+def _changes_corrections(arguments: argparse.Namespace) -> bool:
+    has_limits = arguments.start is not None or arguments.end is not None
+    return _has_marks(arguments) or has_limits or arguments.undo or bool(arguments.delete)
 
 
 def _has_marks(arguments: argparse.Namespace) -> bool:

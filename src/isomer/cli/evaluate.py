@@ -61,15 +61,19 @@ def run(arguments: argparse.Namespace) -> int:
     from isomer.evaluate import MEASURES, evaluate_vsod, evaluate_zvos
     from isomer.evaluate.plots import find_other_plot, save_plots
     from isomer.evaluate.tables import check_formats, format_table, save
-    from isomer.media.writing.formats import refuse_foreign
+    from isomer.media.writing.own_files import check_outputs
     from isomer.runtime.machine import usable_cores
+    from isomer.system.files import undo_on_error
+    from isomer.system.replacing import allow_overwriting, refuse_foreign
 
     check_formats(arguments.save)
     if arguments.plots:
         require("plots", "plots", "matplotlib")
         if not arguments.overwrite:
             refuse_foreign(find_other_plot(arguments.plots))
-    confirm_overwrite(arguments, *arguments.save)
+    may_replace_tables = confirm_overwrite(arguments, *arguments.save)
+    with allow_overwriting(may_replace_tables):
+        check_outputs(*arguments.save)
     others = {}
     if arguments.protocol:
         others["protocol"] = arguments.protocol
@@ -87,9 +91,12 @@ def run(arguments: argparse.Namespace) -> int:
         **others,
     )
     print(format_table(evaluation, sequences=not arguments.summary))
-    save(evaluation, *arguments.save)
-    if arguments.plots:
-        save_plots(evaluation, arguments.plots)
+    with undo_on_error(*arguments.save):
+        with allow_overwriting(may_replace_tables):
+            save(evaluation, *arguments.save)
+        if arguments.plots:
+            with allow_overwriting(arguments.overwrite):
+                save_plots(evaluation, arguments.plots)
     if files := [*arguments.save, *filter(None, [arguments.plots])]:
         print_next_step(arguments, f"wrote {', '.join(map(str, files))}")
     return 0

@@ -49,11 +49,8 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 def run(arguments: argparse.Namespace) -> int:
     """Export the model and print how much it differs from PyTorch."""
     from isomer.errors import InputError
-    from isomer.media.writing.formats import refuse_foreign
-    from isomer.media.writing.own_files import find_other_file
-    from isomer.model.weights import find_checkpoint
-    from isomer.model.zoo import create_model
-    from isomer.runtime.exporting.export import export_network, export_package
+    from isomer.media.writing.own_files import check_outputs
+    from isomer.system.replacing import allow_overwriting
 
     max_pixels = max_pixels_of(arguments)
     if arguments.raw and arguments.format == "package":
@@ -64,14 +61,22 @@ def run(arguments: argparse.Namespace) -> int:
     files = [out, *(out.with_suffix(suffix) for name, suffix in _SECOND_FILES.items() if name == arguments.format)]
     if Path(arguments.model).resolve() in [file.resolve() for file in files]:
         raise InputError(f"{arguments.model}: is the input itself; name another output by -o")
-    if not confirm_overwrite(arguments, *files):
-        for file in files:
-            if file != arguments.out:
-                refuse_foreign(find_other_file(file))
+    with allow_overwriting(confirm_overwrite(arguments, *files)):
+        check_outputs(*files)
+        print_result(arguments, _export(arguments, files, max_pixels))
+    return 0
+
+
+def _export(arguments: argparse.Namespace, files: list[Path], max_pixels: int) -> str:
+    """Write the files of a format, and return the line that describes them."""
+    from isomer.model.weights import find_checkpoint
+    from isomer.model.zoo import create_model
+    from isomer.runtime.exporting.export import export_network, export_package
+
+    out = files[0]
     if arguments.format == "package":
         difference = export_package(find_checkpoint(arguments.model) or Path(arguments.model), out)
-        print_result(arguments, f"wrote {files[0]} and {files[1]}: probabilities differ by at most {difference:.1g}")
-        return 0
+        return f"wrote {out} and {files[1]}: probabilities differ by at most {difference:.1g}"
     network = create_model(arguments.model)
     if arguments.int8:
         from isomer.pipeline.calibration import calibration_samples
@@ -79,12 +84,9 @@ def run(arguments: argparse.Namespace) -> int:
 
         samples = calibration_samples(network, arguments.int8, max_pixels)
         frames, mean, similarity = export_int8(network, out, samples)
-        print_result(
-            arguments,
+        return (
             f"wrote {out}: over {frames} frames held back, probabilities differ from PyTorch's by {mean:.2g} in "
-            f"the mean, and masks agree with J = {similarity:.3f}",
+            f"the mean, and masks agree with J = {similarity:.3f}"
         )
-        return 0
     difference = export_network(network, out, arguments.format, processing=not arguments.raw)
-    print_result(arguments, f"wrote {out}: probabilities differ from PyTorch's by at most {difference:.1g}")
-    return 0
+    return f"wrote {out}: probabilities differ from PyTorch's by at most {difference:.1g}"

@@ -79,6 +79,7 @@ def run(arguments: argparse.Namespace) -> int:
     from isomer.media.writing.formats import find_existing
     from isomer.media.writing.frames import report_frames_to_check
     from isomer.pipeline import Segmenter
+    from isomer.system.replacing import allow_overwriting
 
     options = parse_options(VideoOptions, arguments)
     port = parse_options(ServerOptions, arguments).port
@@ -86,7 +87,7 @@ def run(arguments: argparse.Namespace) -> int:
     overwrite = confirm_overwrite(arguments, arguments.out, formats=names)
     formats = [find_format(name) for name in dict.fromkeys(names)]
     latencies, has_object = [], False
-    with ExitStack() as stack:
+    with allow_overwriting(overwrite), ExitStack() as stack:
         stack.enter_context(open_pipe(arguments.source, may_be_endless=True))
         of_files = options.max_pixels, options.start, options.end, options.fps
         source = open_live(arguments.source, arguments.seconds, *of_files, arguments.camera_size)

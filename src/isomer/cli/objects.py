@@ -39,17 +39,18 @@ def run(arguments: argparse.Namespace) -> int:
     """Find the objects and print a table of them."""
     from isomer.pipeline import find_objects
     from isomer.pipeline.results.project import is_project
+    from isomer.system.replacing import allow_overwriting
 
     options = parse_options(VideoOptions, arguments)
-    confirm_overwrite(arguments, arguments.out, arguments.sheet)
-    objects = find_objects(
-        arguments.input,
-        options,
-        arguments.out,
-        arguments.sheet,
-        progress=not arguments.quiet,
-        overwrite=arguments.overwrite,
-    )
+    with allow_overwriting(confirm_overwrite(arguments, arguments.out, arguments.sheet)):
+        objects = find_objects(
+            arguments.input,
+            options,
+            arguments.out,
+            arguments.sheet,
+            progress=not arguments.quiet,
+            overwrite=arguments.overwrite,
+        )
     width = max([6, *(len(obj.title) for obj in objects)])
     head = f"{'object':>{width}}  {'from':>8}  {'to':>8}  {'frames':>6}  {'area':>6}  {'best frame':>10}"
     lines = [

@@ -18,10 +18,12 @@ from isomer.cli._arguments import (
     print_next_step,
     print_result,
 )
+from isomer.cli._overwrite import add_overwrite_argument
 from isomer.errors import ArgumentError, printable, require
 from isomer.options import SegmenterOptions, VideoOptions
 from isomer.options.option_group import get_options
 from isomer.options.output_settings import output_settings, resume_options
+from isomer.system.replacing import allow_overwriting
 from isomer.system.stored_formats import PREDICTIONS
 
 if TYPE_CHECKING:
@@ -44,6 +46,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
         action="store_true",
         help="run exactly the inference of the paper's code, with the dataset's flow images; needs PyTorch",
     )
+    add_overwrite_argument(parser, is_advanced=True)
     add_json_argument(parser)
     add_options(parser, VideoOptions, only=_OPTIONS)
 
@@ -53,11 +56,12 @@ def run(arguments: argparse.Namespace) -> int:
     options = parse_options(VideoOptions, arguments)
     predict = _predict_as_published if arguments.as_published else _predict
     sequences = []
-    for sequence in predict(arguments, options):
-        sequences.append(vars(sequence))
-        if not (arguments.quiet or arguments.json):
-            state = "already done" if sequence.skipped else "written"
-            print(printable(f"{sequence.name}: {sequence.frames} maps {state} in {sequence.folder}"), flush=True)
+    with allow_overwriting(arguments.overwrite):
+        for sequence in predict(arguments, options):
+            sequences.append(vars(sequence))
+            if not (arguments.quiet or arguments.json):
+                state = "already done" if sequence.skipped else "written"
+                print(printable(f"{sequence.name}: {sequence.frames} maps {state} in {sequence.folder}"), flush=True)
     frames = sum(summary["frames"] for summary in sequences)
     print_result(arguments, f"{frames} maps of {len(sequences)} sequences in {arguments.out}", sequences=sequences)
     annotations = (arguments.dataset, "--protocol", "isomer") if arguments.as_published else ("ANNOTATIONS",)

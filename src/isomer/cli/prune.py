@@ -40,6 +40,7 @@ def run(arguments: argparse.Namespace) -> int:
     """Prune the network and print its size."""
     from isomer.errors import InputError
     from isomer.model.checkpoint import load_checkpoint, read_metadata, save_model
+    from isomer.system.replacing import allow_overwriting, check_replaceable
     from isomer.training.config import load_config
     from isomer.training.pruning import prune, training_inputs
 
@@ -47,7 +48,9 @@ def run(arguments: argparse.Namespace) -> int:
         raise InputError(f"--tolerance {arguments.tolerance}: must be in [0, 1)")
     if arguments.output.suffix != ".safetensors":
         raise InputError(f"{arguments.output}: must end in .safetensors")
-    confirm_overwrite(arguments, arguments.output)
+    overwrite = bool(confirm_overwrite(arguments, arguments.output))
+    with allow_overwriting(overwrite):
+        check_replaceable(arguments.output)
     config = load_config(arguments.config, arguments.overrides)
     model = load_checkpoint(arguments.model)
     inputs = training_inputs(config, model, arguments.batches)
@@ -55,7 +58,7 @@ def run(arguments: argparse.Namespace) -> int:
     parts = f", {' '.join(arguments.part)}" if arguments.part else ""
     how = f"tolerance {arguments.tolerance}, {arguments.batches} batches, seed {config.seed}{parts}"
     metadata = read_metadata(arguments.model) | {"pruned": how}
-    save_model(pruned, arguments.output, metadata, half=arguments.half)
+    save_model(pruned, arguments.output, metadata, half=arguments.half, overwrite=overwrite)
     before, after = (sum(p.numel() for p in network.parameters()) for network in (model, pruned))
     print_result(arguments, f"{before:,} parameters became {after:,}: wrote {arguments.output}")
     return 0

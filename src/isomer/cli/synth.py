@@ -33,8 +33,9 @@ def run(arguments: argparse.Namespace) -> int:
     from isomer.datasets.synthetic.car_scene import draw_scene
     from isomer.datasets.synthetic.clip import SceneSource, find_other_frame, write_clip, write_sequence
     from isomer.datasets.synthetic.scene_sampler import SceneSampler
-    from isomer.media.writing.formats import refuse_foreign
+    from isomer.media.writing.own_files import check_outputs
     from isomer.system.progress import Progress
+    from isomer.system.replacing import allow_overwriting, refuse_foreign
 
     size = _size(arguments.size)
     if bool(arguments.cutouts) != bool(arguments.backgrounds):
@@ -45,11 +46,15 @@ def run(arguments: argparse.Namespace) -> int:
         raise InputError(f"{arguments.output}: is one video; use a folder for --count {arguments.count}")
     if arguments.masks and not is_video:
         raise InputError("--masks: needs an output that ends in .mp4; a folder contains masks anyway")
-    confirm_overwrite(arguments, arguments.output, arguments.masks)
-    if not (is_video or arguments.overwrite):
-        for number in range(arguments.count):
-            refuse_foreign(find_other_frame(arguments.output / f"{number:05d}"))
-    with Progress(arguments.count, "sequence", shown=arguments.count > 1 and not arguments.quiet) as progress:
+    with (
+        allow_overwriting(confirm_overwrite(arguments, arguments.output, arguments.masks)),
+        Progress(arguments.count, "sequence", shown=arguments.count > 1 and not arguments.quiet) as progress,
+    ):
+        if is_video:
+            check_outputs(*filter(None, (arguments.output, arguments.masks)))
+        else:
+            for number in range(arguments.count):
+                refuse_foreign(find_other_frame(arguments.output / f"{number:05d}"))
         for number in range(arguments.count):
             rng = np.random.default_rng((arguments.seed, number))
             scene = sampler(rng, size) if sampler else draw_scene(rng, size)

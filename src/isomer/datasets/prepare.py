@@ -23,8 +23,9 @@ from isomer.flow.kitti import write_kitti_flow
 from isomer.media import Frame
 from isomer.media.images.files import MAX_PIXELS, read_image, write_image
 from isomer.options import FLOWS
-from isomer.system.files import FileTransaction, atomic_path, report_write_errors
+from isomer.system.files import FileTransaction, atomic_path, report_write_errors, undo_on_error
 from isomer.system.processes import process_pool
+from isomer.system.replacing import save_file
 from isomer.system.stored_formats import made_later
 
 Item = VideoSequence | tuple[Path, Path]
@@ -160,8 +161,7 @@ def _prepare_image(pair: tuple[Path, Path], output: Path, max_pixels: int) -> Pr
     if target.exists() and mask_target.exists():
         return Prepared(image_path.stem)
     _, mask = read_image_with_mask(image_path, mask_path, max_pixels)
-    with report_write_errors(target):
+    with report_write_errors(target), undo_on_error(mask_target):
         write_image(mask_target, mask)
-        with atomic_path(target) as temporary:
-            shutil.copyfile(image_path, temporary)
+        save_file(target, image_path.read_bytes())
     return Prepared(image_path.stem, 1, 1, 0, float((mask == 255).mean()))

@@ -10,7 +10,8 @@ from typing import Any
 
 from isomer.errors import InputError, printable
 from isomer.evaluate.results import Evaluation, MethodResult
-from isomer.system.files import FileTransaction, report_write_errors
+from isomer.media.writing.transaction import OutputTransaction
+from isomer.system.files import report_write_errors
 
 _PERCENT = ("J&F", "J", "F", "T")
 _LOWER_IS_BETTER = ("J-decay", "F-decay", "T-mean", "T-recall", "T-decay", "MAE")
@@ -56,11 +57,11 @@ def save(evaluation: Evaluation, *files: str | Path) -> None:
     """Write all scores as CSV or JSON, or the means as a LaTeX table (.csv, .json, .tex); all files or none.
 
     Raises:
-        InputError: A file has another suffix or cannot be written.
+        InputError: A file has another suffix or cannot be written, or another one would be lost.
     """
     paths = [Path(file) for file in files]
     check_formats(paths)
-    with FileTransaction() as transaction:
+    with OutputTransaction() as transaction:
         for path in paths:
             text = _FORMATS[path.suffix.lower()](evaluation)
             with report_write_errors(path):

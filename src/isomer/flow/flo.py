@@ -9,7 +9,7 @@ from isomer.errors import InputError
 from isomer.flow.estimator import Flow
 from isomer.media import Frame
 from isomer.media.images.files import read_bytes
-from isomer.system.files import atomic_path, report_write_errors
+from isomer.system.replacing import allow_overwriting, save_file
 
 _HEADER = struct.Struct("<4sii")  # tag, width, height; then u and v of each pixel, float32, row by row
 _TAG = b"PIEH"
@@ -28,15 +28,15 @@ def read_flo(path: str | Path) -> Flow:
     return np.frombuffer(data, "<f4", 2 * width * height, _HEADER.size).reshape(height, width, 2).astype(np.float32)
 
 
-def write_flo(path: str | Path, flow: Flow) -> None:
-    """Write a flow, float32 [H, W, 2].
+def write_flo(path: str | Path, flow: Flow, *, overwrite: bool = False) -> None:
+    """Write a flow, float32 [H, W, 2]; with `overwrite`, also in place of a file that is not Isomer's.
 
     Raises:
-        InputError: The file cannot be written.
+        InputError: The file cannot be written, or another one would be lost.
     """
     height, width = flow.shape[:2]
-    with atomic_path(path) as temporary, report_write_errors(Path(path)):
-        temporary.write_bytes(_HEADER.pack(_TAG, width, height) + flow.astype("<f4").tobytes())
+    with allow_overwriting(overwrite):
+        save_file(Path(path), _HEADER.pack(_TAG, width, height) + flow.astype("<f4").tobytes())
 
 
 class FlowFiles:

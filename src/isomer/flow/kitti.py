@@ -7,7 +7,8 @@ import numpy as np
 
 from isomer.errors import InputError
 from isomer.flow import Flow
-from isomer.media.images.files import decode_unchanged, read_bytes, write_signed_png
+from isomer.media.images.files import decode_unchanged, read_bytes
+from isomer.media.writing.transaction import write_signed_png
 
 
 def write_kitti_flow(path: str | Path, flow: Flow) -> None:

@@ -19,6 +19,7 @@ from isomer.media.writing.frames import refuse_if_empty, warn_if_empty, write_al
 from isomer.options import MaskAdjustments, VideoOptions, parse_fps
 from isomer.options.keywords import LayerKeywords, read_keywords, show_keywords
 from isomer.options.option_group import is_given
+from isomer.system.replacing import allow_overwriting
 
 _FORMATS = {
     "": "masks",
@@ -135,7 +136,8 @@ def convert_masks(
     check_empty = refuse_if_empty if chosen.hiding else warn_if_empty
     frames = check_empty(frames, chosen.threshold, str(opened_masks.path))
     render_options = RenderOptions.from_options(chosen, source)
-    count = write_all(zip(outputs, paths, strict=True), source, frames, render_options, opened_video or ())
+    with allow_overwriting(overwrite):
+        count = write_all(zip(outputs, paths, strict=True), source, frames, render_options, opened_video or ())
     return ConversionSummary(paths, count.total, count.to_check, replaced)
 
 

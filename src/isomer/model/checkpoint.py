@@ -24,7 +24,7 @@ from isomer.model.config import EncoderName, IsomerConfig
 from isomer.model.encoders import Encoder
 from isomer.model.network import Isomer
 from isomer.model.old_format import repack_as_zip
-from isomer.system.files import atomic_path, report_write_errors
+from isomer.system.replacing import allow_overwriting, save_file
 from isomer.system.stored_formats import CHECKPOINT, made_later
 from isomer.weights.metadata import HEADER
 
@@ -52,7 +52,12 @@ _NUMPY_NUMBERS = [  # such as the best score
 
 
 def save_model(
-    model: Isomer, path: str | Path, metadata: Mapping[str, str] | None = None, *, half: bool = False
+    model: Isomer,
+    path: str | Path,
+    metadata: Mapping[str, str] | None = None,
+    *,
+    half: bool = False,
+    overwrite: bool = False,
 ) -> None:
     """Write a network and its configuration as safetensors, atomically.
 
@@ -63,9 +68,10 @@ def save_model(
             that of the file the network was loaded from.
         half: Store kernels and matrices as float16, half the size; vectors (biases, norms, batch statistics) stay
             float32.
+        overwrite: Whether to replace any file. Otherwise only an unchanged one that Isomer has written is replaced.
 
     Raises:
-        InputError: The file cannot be written.
+        InputError: The file cannot be written, or another one would be lost.
     """
     tensors = {}
     for name, tensor in model.state_dict().items():
@@ -76,8 +82,8 @@ def save_model(
         | {"config": model.config.to_dict(), "metadata": dict(model.metadata if metadata is None else metadata)},
         sort_keys=True,
     )
-    with report_write_errors(Path(path)), atomic_path(path) as temporary:
-        temporary.write_bytes(save(tensors, {HEADER: header}))
+    with allow_overwriting(overwrite):
+        save_file(Path(path), save(tensors, {HEADER: header}))
 
 
 def load_checkpoint(path: str | Path) -> Isomer:

@@ -16,12 +16,14 @@ from isomer.media import OUTPUT_FORMATS, FrameSource, open_frames, open_output
 from isomer.media.images.files import read_gray
 from isomer.media.reading.sampling import SampledFrames
 from isomer.media.writing.frames import write_frames
+from isomer.media.writing.own_files import find_origin
 from isomer.options import VideoOptions
 from isomer.options.output_settings import binding_settings
 from isomer.pipeline.outputs import SegmentedFrames
 from isomer.pipeline.segmenter import Segmenter
 from isomer.pipeline.storage.inputs import fingerprint_frames, fingerprint_program
 from isomer.system.files import FileTransaction, atomic_path
+from isomer.system.replacing import Origin, has_content, refuse_foreign
 from isomer.system.stored_formats import PREDICTIONS
 
 SETTINGS = "predictions.json"
@@ -72,8 +74,7 @@ def check_dataset(
     # Files without this key are of versions that listed no sequences.
     own_names = stated.get("sequences", all_folders if stated else ())
     for name in sorted(folders.keys() - set(own_names)):
-        if file := _MAPS.find_foreign(output / name, folders[name]):
-            raise InputError(f"{file}: exists, and is no map of Isomer; use another folder")
+        refuse_foreign(_MAPS.find_foreign(output / name, folders[name]))
     if _is_of_other_version(stated):
         for name in sorted({*all_folders, *own_names} - folders.keys()):
             if any((output / name).glob("*.png")):
@@ -175,6 +176,9 @@ def _list_maps(frame_folder: Path, target: Path) -> set[Path]:
 
 def _remove_maps(output: Path, folders: Mapping[str, Path]) -> None:
     maps = [path for name, folder in folders.items() for path in _list_maps(folder, output / name) if path.is_file()]
+    for path in maps:
+        if has_content(path) and find_origin(path) is not Origin.OWN:
+            refuse_foreign(path)
     if maps:
         _log.info("%s: has maps of another version of Isomer, so all are computed again", output)
     with FileTransaction() as transaction:

@@ -27,7 +27,7 @@ from isomer.objects.tracked_object import FrameTime, TrackedObject, objects_in
 from isomer.objects.video_objects import VideoObjects, label_shape
 from isomer.options import VideoOptions
 from isomer.options.object_selector import list_names, parse_time
-from isomer.options.option_group import get_options, is_given
+from isomer.options.option_group import get_options
 from isomer.pipeline.outputs import read_results, write_outputs
 from isomer.pipeline.points import has_points, resolve_points, select_at_points
 from isomer.pipeline.results import Results
@@ -37,12 +37,12 @@ from isomer.pipeline.results.project import (
     Project,
     default_project_path,
     find_video,
-    has_corrections,
     lock_project,
     read_project,
     save_project,
 )
 from isomer.pipeline.results.project_video import is_same_video
+from isomer.pipeline.results.replacing import keeps_project
 from isomer.pipeline.storage.migration import back_up_project, migrate_project
 from isomer.pipeline.storage.store import finish_tracking, identify_objects, open_session
 from isomer.system.files import FileTransaction, report_write_errors
@@ -266,7 +266,7 @@ def create_project_from_masks(
     """Create a project from masks in any format, such as those of another tool, and return the number of frames.
 
     The masks are those of all frames or of an excerpt. Objects keep their IDs; masks without IDs get some.
-    For `overwrite`, see `keeps_corrections`.
+    For `overwrite`, see `keeps_project`.
     """
     source = open_frames(video, options.max_pixels, fps=fps)
     with lock_project(Path(out)), Results(threshold=options.threshold) as results, Spool(np.uint8) as labels:
@@ -285,7 +285,7 @@ def create_project_from_masks(
         if len(indices) != source.count:
             options = replace(options, stride=stride, start=indices[0], end=indices[-1])
         made_from = fingerprint(files=list_frame_files(Path(masks)))
-        if not overwrite and keeps_corrections(Path(out), source.path, options, made_from):
+        if not overwrite and keeps_project(Path(out), source.path, options, made_from):
             return len(results)
         identify_objects(SampledFrames(source, options.stride, options.start, options.end), results)
         if len(labels) == len(results):
@@ -293,35 +293,6 @@ def create_project_from_masks(
             results.set_objects(VideoObjects(objects_in(labels, times), times, labels), results.cuts)
         save_project(Path(out), results, source, options, made_from=made_from)
         return len(results)
-
-
-def keeps_corrections(path: Path, video: Path, options: VideoOptions, made_from: str | None) -> bool:
-    """Return whether a project that is about to be created stays as it is, unless the user asks to overwrite it.
-
-    It stays if it has corrections and was made from the same inputs, as when a script is run again.
-
-    Raises:
-        InputError: It has corrections, and was made from other inputs.
-    """
-    if not has_corrections(path):
-        return False
-    try:
-        project = read_project(path)
-    except InputError as error:
-        raise InputError(f"{error} (it has corrections, so only overwrite=True replaces it)") from error
-    names = [*FIXED_OPTIONS, "fps", "names", *(["threshold"] if is_given(options.threshold) else [])]
-    if not is_same_video(video, project.sample):
-        difference = "another video"
-    elif project.made_from != made_from:
-        difference = "other masks"
-    elif not project.has_options(options, names):
-        difference = "masks of other options"
-    else:
-        _log.info("%s: stays as it is, with its corrections; to start again without them, add overwrite=True", path)
-        return True
-    raise InputError(
-        f"{path}: has corrections for {difference}; choose another name, or erase them with overwrite=True"
-    )
 
 
 def check_options(options: VideoOptions, project: Project) -> None:

@@ -28,13 +28,14 @@ from isomer.flow import flow_to_image
 from isomer.flow.raft import RAFTFlow
 from isomer.media.images import png
 from isomer.media.images.files import MAX_PIXELS, encode_image
-from isomer.media.writing.own_files import is_written_by_isomer
+from isomer.media.writing.own_files import is_earlier_image
+from isomer.media.writing.transaction import OutputTransaction
 from isomer.model.weights import find_checkpoint
 from isomer.pipeline.dataset import PUBLISHED_KEY, SequencePrediction, SequenceTask, check_dataset, write_sequences
 from isomer.runtime import Runtime
 from isomer.runtime.backends.pytorch import TorchBackend
 from isomer.runtime.machine import report_lack_of_memory
-from isomer.system.files import FileTransaction, report_write_errors
+from isomer.system.files import report_write_errors
 from isomer.system.fingerprint import fingerprint
 from isomer.weights import DEFAULT_MODEL
 
@@ -88,14 +89,14 @@ def predict_as_published(
 def _write_maps(inference: PublishedInference, frames: Sequence[FrameInput], target: Path) -> None:
     """Write the maps of a sequence in place of all earlier ones."""
     by_name = {f"{files.frame.stem}.png": files for files in frames}
-    with FileTransaction() as transaction:
+    with OutputTransaction() as transaction:
         folder = transaction.folder(target)
         for name, files in by_name.items():
             data = png.add_signature(encode_image(inference(files)))
             with report_write_errors(target):
                 (folder / name).write_bytes(data)
         for path in target.glob("*.png"):
-            if path.name not in by_name and is_written_by_isomer(path):
+            if path.name not in by_name and is_earlier_image(path):
                 transaction.remove(path)
 
 

@@ -23,6 +23,7 @@ from isomer.pipeline.projects import open_project, write_project
 from isomer.pipeline.results.project import is_project
 from isomer.system.progress import show_progress
 from isomer.system.recorded_warnings import record_warnings
+from isomer.system.replacing import allow_overwriting
 
 _log = logging.getLogger(__name__)
 
@@ -69,8 +70,8 @@ def segment_video(
         at: Point on the object with its time, such as `"0.42,0.55@3.2s"` or `(538, 396, 80)`, to segment this object
             instead of the main one. Whole numbers are pixels and a frame index; others are fractions and seconds.
         progress: Whether to show a progress bar on standard error.
-        overwrite: Whether to replace any file. Otherwise a file that `output` names and earlier outputs are replaced,
-            and other files are an error.
+        overwrite: Whether to replace any file but a project. Otherwise only empty files and unchanged outputs of
+            Isomer are replaced, and other files are an error.
         **options: Those of `isomer.options.VideoOptions`.
 
     Raises:
@@ -103,7 +104,7 @@ def write_video(
     output_formats = [find_format(name) for name in dict.fromkeys(options.formats)]
     warn_unused_options(options, output_formats)
     image16 = any(form.needs_image16 for form in output_formats)
-    with ExitStack() as stack:
+    with allow_overwriting(overwrite), ExitStack() as stack:
         opened = None
         if is_project(video):
             opened = stack.enter_context(open_project(video, replace(options, start=None, end=None), image16=image16))

@@ -22,7 +22,7 @@ from isomer.weights import DEFAULT_MODEL
 def export_fusion(checkpoint: Path, folder: Path) -> None:
     """Write both files to a folder."""
     weights = folder / f"{DEFAULT_MODEL}.safetensors"
-    save_model(load_checkpoint(checkpoint), weights, read_metadata(checkpoint), half=True)
+    save_model(load_checkpoint(checkpoint), weights, read_metadata(checkpoint), half=True, overwrite=True)
     network = load_checkpoint(weights)
     sides = {axis: Dim(name, min=2, max=128) for axis, name in enumerate(("rows", "columns"), 1)}
     batch = {0: Dim("batch")}

@@ -6,14 +6,16 @@ import json
 import os
 import re
 import shutil
+import stat
 import tempfile
 import time
 import zlib
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from contextlib import AbstractContextManager, ExitStack, contextmanager, suppress
+from contextvars import ContextVar
 from functools import partial
 from pathlib import Path
-from typing import Any
+from typing import Any, Self
 
 from isomer.errors import InputError, suggestion
 from isomer.system.addresses import describe_address
@@ -24,6 +26,9 @@ _MAX_NAME = 200  # bytes of a file name that leave room for the additions of its
 _PAUSES = (0.001, 0.004, 0.015, 0.06, 0.25, 1)  # seconds between the attempts at a file that is open elsewhere
 _IN_USE = (5, 32)  # error codes of Windows for replacing an open file
 _LOCK_SUFFIX = "-lock"  # of the file beside a hidden file or folder, which its writer keeps locked
+
+# The paths of `undo_on_error`, and the stack that keeps their transactions open
+_undoable: ContextVar[tuple[tuple[Path, ...], ExitStack] | None] = ContextVar("undoable", default=None)
 
 
 def local_path(path: str | Path) -> Path:
@@ -191,11 +196,34 @@ def report_write_errors(path: Path) -> Iterator[None]:
         raise InputError(f"{path}: cannot be written ({error.strerror or error}); {remedy}") from error
 
 
+@contextmanager
+def undo_on_error(*paths: Path | None) -> Iterator[None]:
+    """Take back what the transactions of this thread write to some files and folders, if the context ends in an error.
+
+    So a command can write in several steps, read what it has written, and still change all or nothing.
+    """
+    undoable = tuple(filter(None, paths))
+    with ExitStack() as transactions:
+        with _undoable.set((undoable, transactions)):
+            yield
+        _keep_undoable(transactions, undoable)
+
+
+def _keep_undoable(stack: ExitStack, paths: Iterable[Path]) -> None:
+    """Leave a stack open until the end of `undo_on_error`, if that is about one of some paths."""
+    if scope := _undoable.get():
+        undoable, transactions = scope
+        if any(path.is_relative_to(other) for path in paths for other in undoable):
+            transactions.enter_context(stack.pop_all())
+
+
 class FileTransaction:
     """Context manager that writes several files and folders, all or none.
 
     They have hidden names until the context ends; then they get their own names. After an error everything is as it was
     before. The next transaction of the same path removes the hidden files of a killed process.
+
+    A file that is replaced keeps its permissions. A link stays, and the file that it leads to is replaced.
 
     Raises:
         InputError: An output cannot be written (when the context ends).
@@ -206,7 +234,7 @@ class FileTransaction:
         self._files: list[tuple[Path, Path, int]] = []  # hidden path, final path, permissions
         self._folders: list[tuple[Path, Path]] = []
         self._obsolete: list[Path] = []
-        self._backups: dict[Path, Path] = {}  # by output: hidden folder with the files it replaces
+        self._side_folders: dict[tuple[Path, Path], Path] = {}  # see `_open_side_folder`
 
     def file(self, path: Path) -> Path:
         """Create the hidden file that will replace `path`, and return its path, which has the same suffix."""
@@ -215,10 +243,13 @@ class FileTransaction:
                 raise InputError(f"{path}: is a folder; choose another output")
             with suppress(FileNotFoundError):
                 path.lstat()  # fails where the name is too long, unlike the hidden one
-            _remove_abandoned(path)
-            hidden = self._reserve(path, path.parent, path.suffix)
+            target = _follow_link(path)
+            _remove_abandoned(target)
+            hidden = self._reserve(target, target.parent, path.suffix)
             hidden.touch(exist_ok=False)
-        self._files.append((hidden, path, hidden.stat().st_mode))
+            self._files.append((hidden, path, hidden.stat().st_mode))
+            with suppress(OSError):  # what replaces a private file is private from its first byte
+                hidden.chmod(target.stat().st_mode | stat.S_IRUSR | stat.S_IWUSR)
         return hidden
 
     def folder(self, path: Path) -> Path:
@@ -241,18 +272,33 @@ class FileTransaction:
         """Remove a file when the transaction succeeds."""
         self._obsolete.append(file)
 
-    def __enter__(self) -> FileTransaction:
+    def __enter__(self) -> Self:
         return self
 
     def __exit__(self, *error: Any) -> None:
         if error[0] is not None:
             self._resources.__exit__(*error)
             return
-        with self._resources, ExitStack() as undo:
+        with self._resources:
+            self._resources.enter_context(self._publish())
+            _keep_undoable(self._resources, [path for _, path, *_ in (*self._files, *self._folders)])
+
+    def _list_new_files(self) -> Iterator[tuple[Path, Path]]:
+        """Yield the hidden and the final path of each file, also of those in folders."""
+        for hidden, path, _ in self._files:
+            yield hidden, path
+        for folder, path in self._folders:
+            for hidden in sorted(folder.iterdir()):
+                yield hidden, path / hidden.name
+
+    @contextmanager
+    def _publish(self) -> Iterator[None]:
+        """Give the files their names, and take that back if the context ends with an error."""
+        with ExitStack() as undo:
             for hidden, path, mode in self._files:
                 with report_write_errors(path):
                     hidden.chmod(mode)  # some libraries replace the file by a private one
-                    self._replace(path, hidden, path, undo)
+                    self._replace(_follow_link(path), hidden, path, undo)
             for hidden, path in self._folders:
                 with report_write_errors(path):
                     self._publish_folder(path, hidden, undo)
@@ -260,6 +306,7 @@ class FileTransaction:
                 with report_write_errors(path):
                     self._back_up(path, path.parent, undo)
                     retry_while_open(partial(path.unlink, missing_ok=True))
+            yield
             undo.pop_all()
 
     def _reserve(self, path: Path, parent: Path, suffix: str = "") -> Path:
@@ -286,28 +333,57 @@ class FileTransaction:
                 undo.callback(_try_to, lambda: path.rename(hidden))
                 return
         for file in hidden.iterdir():
-            self._replace(path / file.name, file, path, undo)
+            target = _follow_link(path / file.name)
+            if target.parent == path:
+                self._replace(target, file, path, undo)
+            else:  # it may be on another file system
+                copy = shutil.copy(file, self._open_side_folder(path, target.parent) / ".new")
+                self._replace(target, Path(copy), path, undo)
 
     def _replace(self, path: Path, hidden: Path, output: Path, undo: ExitStack) -> None:
         if path.is_dir():
             raise IsADirectoryError(errno.EISDIR, os.strerror(errno.EISDIR))
         if os.path.lexists(path):
+            status = path.stat()
             self._back_up(path, output, undo)
+            _copy_permissions(status, hidden)
         retry_while_open(lambda: hidden.replace(path))
         undo.callback(_try_to, lambda: path.replace(hidden))
+
+    def _open_side_folder(self, output: Path, parent: Path) -> Path:
+        """Return the hidden folder of an output in the folder `parent`, for the files that it replaces there."""
+        if (output, parent) not in self._side_folders:
+            self._side_folders[output, parent] = self._reserve(output, parent)
+            self._side_folders[output, parent].mkdir()
+        return self._side_folders[output, parent]
 
     def _back_up(self, path: Path, output: Path, undo: ExitStack) -> None:
         """Back up the file at `path` until the transaction ends; if possible by a link, so that it also stays there."""
         _check_replaceable(path)
-        if output not in self._backups:
-            self._backups[output] = self._reserve(output, path.parent)
-            self._backups[output].mkdir()
-        backup = self._backups[output] / path.name
+        backup = self._open_side_folder(output, path.parent) / path.name
         try:
             os.link(path, backup)
         except OSError:
             retry_while_open(lambda: path.rename(backup))
         undo.callback(_try_to, lambda: _restore(backup, path))
+
+
+def _follow_link(path: Path) -> Path:
+    """Return the file that a link leads to, and any other path as it is; raises OSError for a device or a pipe."""
+    if not path.is_symlink():
+        return path
+    if path.exists() and not path.is_file():
+        raise OSError(errno.EINVAL, "it is a link to something that is no file")
+    return Path(os.path.realpath(path))
+
+
+def _copy_permissions(status: os.stat_result, path: Path) -> None:
+    """Give a new file the mode and the group of the one that it replaces, as far as the system lets this user."""
+    if hasattr(os, "chown"):
+        with suppress(OSError):
+            os.chown(path, -1, status.st_gid)
+    with suppress(OSError):
+        path.chmod(stat.S_IMODE(status.st_mode))
 
 
 def _check_replaceable(path: Path) -> None:

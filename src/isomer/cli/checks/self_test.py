@@ -89,7 +89,7 @@ def _store() -> None:
     from isomer.media.images.files import write_image
 
     write_clip(SceneSource(draw_scene(np.random.default_rng(0), (256, 144)), 3), _CLIP)
-    write_image(_MAPS, np.concatenate(_segment_clip("torch", "cpu")))
+    write_image(_MAPS, np.concatenate(_segment_clip("torch", "cpu")), overwrite=True)
 
 
 if __name__ == "__main__":

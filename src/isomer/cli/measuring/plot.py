@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from pathlib import Path
 from typing import Any
 
-from isomer.system.files import atomic_path
+from isomer.system.replacing import GuardedTransaction
 
 
 def plot_stages(summaries: Sequence[dict[str, Any]], path: str | Path) -> None:
@@ -26,8 +26,8 @@ def plot_stages(summaries: Sequence[dict[str, Any]], path: str | Path) -> None:
     axes.invert_yaxis()
     axes.set_xlabel("ms per frame")
     figure.legend(ncols=5, loc="outside lower center", frameon=False)
-    with atomic_path(path) as temporary:
-        figure.savefig(temporary, dpi=150)
+    with GuardedTransaction() as transaction:
+        figure.savefig(transaction.file(Path(path)), dpi=150)
 
 
 def _describe(configuration: dict[str, Any]) -> str:

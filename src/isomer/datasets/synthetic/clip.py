@@ -10,8 +10,9 @@ from numpy.typing import NDArray
 from isomer.datasets.synthetic.scene import Scene
 from isomer.flow.kitti import write_kitti_flow
 from isomer.media import OUTPUT_FORMATS, Frame, OutputFormat, SegmentedFrame, open_outputs
-from isomer.media.images.files import encode_image, write_signed_png
+from isomer.media.images.files import encode_image
 from isomer.media.writing.own_files import find_other_image
+from isomer.media.writing.transaction import write_signed_png
 from isomer.media.writing.video import open_h264
 
 _VIDEO = OutputFormat(lambda frame, _: frame.image, open_h264, ".mp4", "H.264 video, the frames as they are")

@@ -21,7 +21,7 @@ from isomer.media.images.color import SRGB, ColorSpace, Image16
 from isomer.media.images.ffmpeg import FFMPEG_FORMATS, decode_highlights, decode_with_ffmpeg, has_alpha_image
 from isomer.media.images.profiles import has_profile, to_srgb
 from isomer.options import VideoOptions
-from isomer.system.files import atomic_path, report_write_errors
+from isomer.system.replacing import allow_overwriting, save_file
 
 WRITABLE_SUFFIXES = frozenset({".bmp", ".jpeg", ".jpg", ".png", ".webp"})
 """Suffixes of the formats that `write_image` writes."""
@@ -162,18 +162,14 @@ def encode_image16(image: NDArray[np.unsignedinteger[Any]], tags: ColorSpace) ->
     return png.add_color_space(encode_image(image16), tags.primaries, tags.transfer)
 
 
-def write_image(path: str | Path, image: NDArray[np.uint8]) -> None:
-    """Write a uint8 image, gray [H, W], RGB [H, W, 3] or RGBA [H, W, 4], in the format of the suffix."""
+def write_image(path: str | Path, image: NDArray[np.uint8], *, overwrite: bool = False) -> None:
+    """Write a uint8 image, gray [H, W], RGB [H, W, 3] or RGBA [H, W, 4], in the format of the suffix.
+
+    Without `overwrite`, it replaces only a file that Isomer has written and that is unchanged.
+    """
     check_image_suffix(path)
-    data = encode_image(image, Path(path).suffix)
-    with atomic_path(path) as temporary, report_write_errors(Path(path)):
-        temporary.write_bytes(data)
-
-
-def write_signed_png(path: str | Path, data: bytes) -> None:
-    """Write an encoded PNG with Isomer's name in it, so that a later run may replace it."""
-    with atomic_path(path) as temporary, report_write_errors(Path(path)):
-        temporary.write_bytes(png.add_signature(data))
+    with allow_overwriting(overwrite):
+        save_file(Path(path), encode_image(image, Path(path).suffix))
 
 
 def check_image_suffix(path: str | Path) -> None:

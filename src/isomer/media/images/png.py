@@ -118,7 +118,7 @@ def replace_palette(png: Png, color_type: int, palette: bytes | None = None) -> 
 
 
 def add_signature(data: bytes) -> bytes:
-    """Return a PNG with the text `Software: Isomer`, for `isomer.media.writing.own_files.is_written_by_isomer`."""
+    """Return a PNG with the text `Software: Isomer`, for `isomer.media.writing.own_files.find_origin`."""
     return data[:_HEAD] + _chunk(b"tEXt", b"Software\0Isomer") + data[_HEAD:]
 
 

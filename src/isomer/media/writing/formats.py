@@ -51,12 +51,14 @@ from isomer.media.writing.image_folders import (
 )
 from isomer.media.writing.messenger import MessengerWriter
 from isomer.media.writing.own_files import find_other_file, find_other_image
-from isomer.media.writing.pipe import OutputTransaction, is_output_pipe, is_standard_output
+from isomer.media.writing.pipe import is_output_pipe, is_standard_output
+from isomer.media.writing.transaction import OutputTransaction
 from isomer.media.writing.video import VideoWriter, open_h264, open_hevc, open_prores, open_quick_h264, open_vp9
 from isomer.options import MaskAdjustments, VideoOptions
 from isomer.options.backgrounds import BUILT_IN_BACKGROUNDS
 from isomer.options.option_group import get_options
 from isomer.system.files import FileTransaction
+from isomer.system.replacing import refuse_foreign, refuse_project
 from isomer.system.timing import timed
 
 OpenWriter = Callable[[Path, Source, FileTransaction], FrameWriter]
@@ -108,7 +110,7 @@ class OutputFormat(NamedTuple):
         return not Path(self.suffix).suffix
 
     def find_foreign(self, path: Path, frames: Path, names: Sequence[str] | None = None) -> Path | None:
-        """Return a file that an output at `path` would replace, and that Isomer has not written.
+        """Return a file that an output at `path` would replace, and that somebody else has written or changed.
 
         `frames` is the path of the input, and `names` has the names of its frames if it is a file that states some.
         """
@@ -267,8 +269,8 @@ def output_paths(
             or if the one format is a file and `output` has no suffix or is a folder; None for the default paths.
             It may be `-`, standard output, or a named pipe.
         formats: Formats of the outputs.
-        overwrite: True to replace any file. Otherwise only a file that `output` itself names and earlier outputs of
-            Isomer are replaced. With False, a default name that is taken gets a number, as in `clip_overlay-2.mp4`.
+        overwrite: True to replace any file but a project. Otherwise only empty files and unchanged outputs of Isomer
+            are replaced. With False, a default name that is taken gets a number, as in `clip_overlay-2.mp4`.
 
     Raises:
         InputError: A folder would have the name of a file, a pipe cannot take these formats, or another file would be
@@ -276,17 +278,11 @@ def output_paths(
     """
     paths = _choose_paths(source, output, formats, takes_free_names=overwrite is False)
     for output_format, path in zip(formats, paths, strict=True):
-        is_named_file = output is not None and path == Path(output) and not output_format.is_folder
+        refuse_project(path)
         is_input = os.path.realpath(path) == os.path.realpath(source.path)  # which the writer refuses
-        if not (overwrite or is_named_file or is_input):
+        if not (overwrite or is_input or is_output_pipe(path)):
             refuse_foreign(output_format.find_foreign(path, source.path, getattr(source, "names", None)))
     return paths
-
-
-def refuse_foreign(file: Path | None) -> None:
-    """Raise InputError for a result of `OutputFormat.find_foreign`."""
-    if file:
-        raise InputError(f"{file}: exists, and is no output of Isomer; choose another output, or use overwrite=True")
 
 
 def _choose_paths(

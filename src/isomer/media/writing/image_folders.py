@@ -16,15 +16,15 @@ from isomer.media.images import exr, png, tiff
 from isomer.media.images.color import linear_light
 from isomer.media.images.files import encode_image, encode_image16
 from isomer.media.writing.frame_writer import FrameWriter, as_text
-from isomer.media.writing.own_files import is_written_by_isomer
+from isomer.media.writing.own_files import is_earlier_image
 from isomer.system.files import FileTransaction
 
 
 class ImageFolderWriter(FrameWriter):
     """Writes images to a folder, named after their frames.
 
-    Images of an earlier run that are not written again are removed in the end. Other files stay, with a warning
-    if there are images among them.
+    Unchanged images of an earlier run that are not written again are removed in the end. Other files stay, with a
+    warning if there are images among them.
     """
 
     def __init__(
@@ -48,7 +48,7 @@ class ImageFolderWriter(FrameWriter):
         self._unwritten.discard(name)
 
     def _finish(self) -> None:
-        earlier = {name for name in self._unwritten if is_written_by_isomer(self.path / name)}
+        earlier = {name for name in self._unwritten if is_earlier_image(self.path / name)}
         for name in earlier:
             self._transaction.remove(self.path / name)
         if others := self._unwritten - earlier:

@@ -1,16 +1,14 @@
 """Outputs to standard output, a named pipe or a device, which must be written to and never replaced."""
 
 import errno
-import shutil
 import stat
 import sys
 from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager
 from pathlib import Path
-from typing import Any, BinaryIO
+from typing import BinaryIO
 
-from isomer.errors import InputError
-from isomer.system.files import FileTransaction, report_write_errors, temporary_folder
+from isomer.system.files import report_write_errors
 
 _STANDARD_OUTPUT = (Path("-"), Path("/dev/stdout"), Path("/dev/fd/1"))
 
@@ -64,37 +62,3 @@ class OutputPipe:
         """Write all bytes so far to the pipe."""
         while self._waiting:
             del self._waiting[: self._file.write(self._waiting)]
-
-
-class OutputTransaction(FileTransaction):
-    """A transaction whose files may be pipes: each gets its whole content in the end, from a temporary file."""
-
-    def __init__(self) -> None:
-        super().__init__()
-        self._pipes = ExitStack()
-        self._copies: list[tuple[Path, Path, BinaryIO]] = []
-
-    def file(self, path: Path) -> Path:
-        """See `FileTransaction.file`."""
-        if not is_output_pipe(path):
-            return super().file(path)
-        is_standard = is_standard_output(path)
-        with report_output_errors(path):
-            # Opened at once, so that its reader gets an end also after an error.
-            pipe = self._pipes.enter_context(open(1 if is_standard else path, "wb", closefd=not is_standard))  # noqa: SIM115
-            copy = self._pipes.enter_context(temporary_folder()) / "output"
-        self._copies.append((path, copy, pipe))
-        return copy
-
-    def folder(self, path: Path) -> Path:
-        """See `FileTransaction.folder`."""
-        if is_output_pipe(path):
-            raise InputError(f"{path}: a pipe takes no folder of images; use a video such as cutout or matte, or zip")
-        return super().folder(path)
-
-    def __exit__(self, *error: Any) -> None:
-        with self._pipes:
-            super().__exit__(*error)
-            for path, copy, pipe in self._copies if error[0] is None else ():
-                with report_output_errors(path), copy.open("rb") as content, pipe:
-                    shutil.copyfileobj(content, pipe)

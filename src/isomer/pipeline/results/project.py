@@ -23,7 +23,7 @@ from isomer.objects.corrections import OPTIONAL_KEYS, RETIRED_KEYS, Correction
 from isomer.objects.tracked_object import FrameTime, TrackedObject
 from isomer.options import SegmenterOptions, VideoOptions
 from isomer.options.option_group import get_options, is_given
-from isomer.pipeline.results.project_video import describe_location, sample_video, search_video
+from isomer.pipeline.results.project_video import describe_location, find_namesake, sample_video, search_video
 from isomer.pipeline.results.results import Results
 from isomer.system.files import FileTransaction, lock_file, report_write_errors
 from isomer.system.stored_formats import PROJECT, PROJECT_FILE
@@ -230,12 +230,17 @@ def read_project(path: str | Path) -> Project:
 
 
 def find_video(path: Path, project: Project) -> Path:
-    """Return the video of the project file at `path`, also if it was moved or renamed; else the path in the file."""
-    stated = path.parent / project.video
+    """Return the video of the project file at `path`, also if it was moved, renamed or copied with it.
+
+    If there is none, return the path in the file.
+    """
+    stated, stem = path.parent / project.video, path.name.removesuffix(SUFFIX)
+    if project_beside(stated) != path and (copy := find_namesake(path.parent, stem, project.sample)):
+        return copy
     if os.path.exists(stated):  # noqa: PTH110 (`Path.exists` raises an error for a name that is too long)
         return stated.parent.resolve() / stated.name if project.video.startswith("../") else stated
     stored_paths = [project.video, *filter(None, [project.absolute_video])]
-    return search_video(path.parent, stored_paths, path.name.removesuffix(SUFFIX), project.sample) or stated
+    return search_video(path.parent, stored_paths, stem, project.sample) or stated
 
 
 @contextmanager

@@ -3,7 +3,7 @@
 import hashlib
 import os
 import unicodedata
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress
 from pathlib import Path, PurePosixPath
 
@@ -64,7 +64,18 @@ def search_video(folder: Path, stored_paths: Sequence[str], stem: str, sample: s
 
     `folder` and `stem` are those of the project file. The stored paths are absolute, or relative to that folder.
     """
-    for candidate in _list_candidates(folder, stored_paths, stem):
+    return _find_sample(_list_candidates(folder, stored_paths, stem), sample)
+
+
+def find_namesake(folder: Path, stem: str, sample: str) -> Path | None:
+    """Return the video with a sample that lies beside a project and has its name; None if there is none."""
+    if "-" not in sample:  # an earlier sample fits the masks of a video as well as its frames
+        return None
+    return _find_sample((entry for entry in _list_folder(folder) if stem in (entry.stem, entry.name)), sample)
+
+
+def _find_sample(candidates: Iterable[Path], sample: str) -> Path | None:
+    for candidate in candidates:
         with suppress(OSError, InputError, ValueError):  # ValueError: a name that no file can have
             if (candidate.is_file() or candidate.is_dir()) and is_same_video(candidate, sample):
                 return candidate

@@ -12,6 +12,7 @@ from numpy.typing import NDArray
 
 from isomer.errors import InputError, require
 from isomer.media.writing.own_files import sign_checkpoint
+from isomer.media.writing.transaction import OutputTransaction
 from isomer.model.checkpoint import load_checkpoint, read_metadata, save_model
 from isomer.model.network import Isomer
 from isomer.runtime.exporting.conversion import (
@@ -23,7 +24,7 @@ from isomer.runtime.exporting.conversion import (
     to_openvino,
     write_with_shared_weights,
 )
-from isomer.system.files import FileTransaction, report_write_errors
+from isomer.system.files import report_write_errors
 
 _TOLERANCE = 1e-3
 _Runner = Callable[[NDArray[np.generic], NDArray[np.generic]], NDArray[np.float32]]
@@ -105,7 +106,7 @@ def _check_and_publish(
 
 def publish_files(temporary: Path, path: Path) -> None:
     """Copy the files beside `temporary` to the folder of `path`, all or none; raises InputError if that fails."""
-    with FileTransaction() as transaction, report_write_errors(path):
+    with OutputTransaction() as transaction, report_write_errors(path):
         for file in temporary.parent.iterdir():
             transaction.file(path.with_name(file.name)).write_bytes(file.read_bytes())
 
