@@ -92,6 +92,12 @@ export class History {
     await takingOver;
   }
 
+  /** Take over the choice of objects and the steps, where another window has changed them. */
+  follow({ dropped = this.dropped, history }) {
+    this.dropped = dropped;
+    if (history) this.#restore(history);
+  }
+
   /** Whether a job from the server has other masks than those that are shown. */
   differsFrom({ corrections, revision }) {
     return revision !== this.job.revision || JSON.stringify(corrections) !== JSON.stringify(this.job.corrections);

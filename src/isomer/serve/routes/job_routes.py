@@ -6,13 +6,13 @@ import time
 from collections.abc import AsyncIterator, Callable
 from enum import Enum
 from fractions import Fraction
-from typing import Annotated
+from typing import Annotated, Any
 
 from fastapi import APIRouter, HTTPException, Query, Request, Response, status
 from fastapi import Path as PathParameter
 from fastapi.responses import FileResponse, StreamingResponse
 from pydantic import BaseModel, BeforeValidator
-from pydantic_core import from_json
+from pydantic_core import from_json, to_json
 
 from isomer.errors import InputError
 from isomer.options import QUALITY_PRESETS, VideoOptions
@@ -68,7 +68,7 @@ At = Annotated[
         description="X,Y: follow the object at this point of the first frame, in fractions; later shots have their own",
     ),
 ]
-Hide = Annotated[bool, Query(description="search for all people, also small and brief ones, to hide them; slower")]
+Hide = Annotated[bool, Query(description="draw the masks for hiding: of all people, or of the object `at` a point")]
 
 
 class JobList(BaseModel):
@@ -136,8 +136,8 @@ def create_job_router(queue: JobQueue, root_path: str, lists_jobs: bool) -> APIR
         if end is not None and end <= start:
             raise InputError(f"end={end:g}: must be later than start={start:g}")
         VideoOptions(fps=fps, crop=crop)
-        if at and (crop or names or hide):
-            raise InputError(f"at={at}: cannot be combined with crop, names or hide; leave them out")
+        if at and (crop or names):
+            raise InputError(f"at={at}: cannot be combined with crop or names; leave them out")
         point = at and [float(value) for value in at.split(",")]
         excerpt: dict[str, object] = {"start": start, "end": end, "keeps_held_frame": True}
         stated = excerpt if start > 0 or end is not None else {}
@@ -159,22 +159,28 @@ def create_job_router(queue: JobQueue, root_path: str, lists_jobs: bool) -> APIR
     if lists_jobs:
         router.get("")(list_jobs)
 
-    @router.post(
-        "/{job_id}/settings",
-        status_code=status.HTTP_204_NO_CONTENT,
-        openapi_extra=describe_body("application/json", {"type": "object"}),
-        responses=describe_errors({413: "the settings are too large", 422: "not a JSON object"}),
-    )
+    takes_settings: dict[str, Any] = {
+        "status_code": status.HTTP_204_NO_CONTENT,
+        "openapi_extra": describe_body("application/json", {"type": "object"}),
+        "responses": describe_errors({413: "the settings are too large", 422: "not a JSON object"}),
+    }
+
+    @router.post("/{job_id}/settings", **takes_settings)
     async def save_settings(job_id: str, request: Request) -> None:
         """Replace the `settings` of a job, in which a client can keep the choices of its user."""
-        content = await receive_bytes(request, _MAX_SETTINGS_BYTES, queue.limits)
-        try:
-            settings = from_json(content, allow_inf_nan=False)
-        except ValueError:
-            settings = None
-        if not isinstance(settings, dict):
-            raise InputError("settings: must be a JSON object")
+        settings = await _receive_settings(request, queue)
         queue.store.update(find_job(queue, job_id), settings=settings)
+
+    @router.patch("/{job_id}/settings", **takes_settings)
+    async def change_settings(job_id: str, request: Request) -> None:
+        """Replace some keys of the `settings` of a job, and keep those that other clients have stored."""
+        changes = await _receive_settings(request, queue)
+        job = find_job(queue, job_id)
+        settings = job.settings | changes
+        if len(to_json(settings)) > _MAX_SETTINGS_BYTES:
+            problem = f"would have more than {_MAX_SETTINGS_BYTES} bytes; store less"
+            raise HTTPException(status.HTTP_413_CONTENT_TOO_LARGE, f"settings: {problem}")
+        queue.store.update(job, settings=settings)
 
     @router.get("/{job_id}")
     async def poll(job_id: str) -> Job:
@@ -239,6 +245,17 @@ def create_job_router(queue: JobQueue, root_path: str, lists_jobs: bool) -> APIR
         return Response(image, media_type="image/png", headers={"Isomer-Moves": json.dumps(is_moving)})
 
     return router
+
+
+async def _receive_settings(request: Request, queue: JobQueue) -> dict[str, Any]:
+    content = await receive_bytes(request, _MAX_SETTINGS_BYTES, queue.limits)
+    try:
+        settings = from_json(content, allow_inf_nan=False)
+    except ValueError:
+        settings = None
+    if not isinstance(settings, dict):
+        raise InputError("settings: must be a JSON object")
+    return settings
 
 
 async def stream_events(get: Callable[[str], Job | None], job: Job | None) -> AsyncIterator[str]:

@@ -95,8 +95,8 @@ def segment(
     point = ChosenPoint(tuple(stated["at"])) if "at" in stated else None
     if point:
         options = with_tracker(options)
-    elif stated.get("hide"):
-        options = replace(options, keep=("all",), invert=True, background="blur")
+    if stated.get("hide"):
+        options = replace(options, keep=() if point else ("all",), invert=True, background="blur")
     results, total = Results(job_results(folder), options.threshold), source.count
     report(0, total)
     stream = stream or _load_stream(options)
