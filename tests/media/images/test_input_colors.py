@@ -1,10 +1,12 @@
 """Color profiles, light above white, and the alpha of inputs."""
 
 import struct
+import zlib
 from fractions import Fraction
 from pathlib import Path
 
 import av
+import cv2
 import numpy as np
 import pytest
 from PIL import Image, ImageCms
@@ -32,8 +34,71 @@ def test_color_profiles_are_applied(tmp_path: Path, suffix: str) -> None:
     for profile, expected in ((SRGB, (200, 90, 30)), (SWAPPED, (30, 90, 200))):
         Image.new("RGB", (16, 16), (200, 90, 30)).save(path, icc_profile=profile, quality=95)
         np.testing.assert_allclose(read_image(path)[8, 8], expected, atol=3)
-    with pytest.warns(UserWarning, match="become sRGB with 8 bits"):
         np.testing.assert_allclose(read_image16(path).image[8, 8] / 257, expected, atol=3)
+
+
+def create_profile(tags: dict[bytes, bytes]) -> bytes:
+    """Return the profile `SWAPPED` with other or more tags."""
+    count = int.from_bytes(SWAPPED[128:132])
+    table = struct.iter_unpack(">4sII", SWAPPED[132 : 132 + 12 * count])
+    tags = {name: SWAPPED[start : start + size] for name, start, size in table} | tags
+    entries, content = b"", b""
+    for name, tag in tags.items():
+        entries += struct.pack(">4sII", name, 132 + 12 * len(tags) + len(content), len(tag))
+        content += tag + bytes(-len(tag) % 4)
+    rest = SWAPPED[4:128] + len(tags).to_bytes(4) + entries + content
+    return (4 + len(rest)).to_bytes(4) + rest
+
+
+def create_curves(kind: bytes, layout: str, *numbers: float) -> dict[bytes, bytes]:
+    return dict.fromkeys((b"rTRC", b"gTRC", b"bTRC"), kind + bytes(4) + struct.pack(layout, *map(round, numbers)))
+
+
+def create_table() -> dict[bytes, bytes]:
+    """Return a lut16Type whose eight corners have the XYZ of sRGB's, so that it states linear light."""
+    primaries = np.array([[0.4361, 0.2225, 0.0139], [0.3851, 0.7169, 0.0971], [0.1431, 0.0606, 0.7141]])
+    corners = np.rint(np.array(list(np.ndindex(2, 2, 2))) @ primaries * 2**15).astype(">u2").tobytes()
+    ramps, matrix = struct.pack(">6H", *[0, 65535] * 3), (np.eye(3) * 2**16).astype(">i4").tobytes()
+    return {b"A2B0": b"mft2" + bytes([0, 0, 0, 0, 3, 3, 2, 0]) + matrix + b"\0\2\0\2" + ramps + corners + ramps}
+
+
+def write_png16(path: Path, image: np.ndarray, name: bytes, content: bytes) -> Path:
+    """Write a 16-bit PNG with one more chunk after its header."""
+    data = cv2.imencode(".png", image[..., ::-1])[1].tobytes()
+    chunk = len(content).to_bytes(4) + name + content + zlib.crc32(name + content).to_bytes(4)
+    path.write_bytes(data[:33] + chunk + data[33:])
+    return path
+
+
+@pytest.mark.filterwarnings("error::UserWarning")
+@pytest.mark.parametrize(
+    "tags",
+    [
+        {},
+        create_curves(b"curv", ">I", 0),
+        create_curves(b"curv", ">IH", 1, 1.8 * 256),
+        create_curves(b"curv", ">I4H", 4, 0, 9000, 30_000, 65_535),
+        create_curves(b"para", ">2Hi", 0, 0, 2.2 * 2**16),
+        create_curves(b"para", ">2H4i", 2, 0, 2 * 2**16, 2**16, -(2**12), 2**12),
+        create_table(),
+    ],
+    ids=["sRGB's curve", "linear", "gamma", "points", "power", "power with offsets", "table"],
+)
+def test_16_bit_images_with_a_profile_keep_their_depth(tmp_path: Path, tags: dict[bytes, bytes]) -> None:
+    chunk = b"a\0\0" + zlib.compress(create_profile(tags))
+    colors = np.random.default_rng(0).integers(20, 256, (70, 9, 3), np.uint16) * np.uint16(257)
+    path = write_png16(tmp_path / "colors.png", colors, b"iCCP", chunk)
+    np.testing.assert_allclose(read_image16(path).image / 257, read_image(path), atol=2)  # by Little CMS
+    ramp = np.dstack([np.arange(30_000, 32_000, 4, np.uint16)] * 3)  # eight levels of 8 bits
+    assert len(np.unique(read_image16(write_png16(path, ramp, b"iCCP", chunk)).image[..., 1])) > 400
+
+
+def test_a_turned_16_bit_image_keeps_its_depth(tmp_path: Path) -> None:
+    image, exif = np.random.default_rng(0).integers(0, 2**16, (4, 6, 3), np.uint16), Image.Exif()
+    exif[0x0112] = 6  # to be turned clockwise
+    write_png16(tmp_path / "photo.png", image, b"eXIf", exif.tobytes().removeprefix(b"Exif\0\0"))
+    [frame] = open_frames(tmp_path, deep=True)
+    assert np.array_equal(frame.load_image16().image, np.rot90(image, -1))
 
 
 @pytest.mark.parametrize("shift", range(12))

@@ -19,7 +19,7 @@ from isomer.media.detection import ANIMATIONS, HEAD_BYTES, detect_image, may_be_
 from isomer.media.images import png, tiff
 from isomer.media.images.color import SRGB, ColorSpace, Image16
 from isomer.media.images.ffmpeg import FFMPEG_FORMATS, decode_highlights, decode_with_ffmpeg, has_alpha_image
-from isomer.media.images.profiles import has_profile, to_srgb
+from isomer.media.images.profiles import to_srgb, to_srgb16
 from isomer.options import VideoOptions
 from isomer.system.replacing import allow_overwriting, save_file
 
@@ -100,20 +100,22 @@ def has_16_bits(path: str | Path) -> bool:
     if detect_image(head) in ("dpx", "exr", "jpeg2000", "tiff"):
         return True
     header = png.read_header(head)
-    return header is not None and header.depth == 16 and not _may_be_turned(head)
+    return header is not None and header.depth == 16
 
 
 def read_image16(path: str | Path, max_pixels: int = MAX_PIXELS) -> Image16:
-    """Read an image with 16 bits per channel."""
+    """Read an image as sRGB with 16 bits per channel, turned upright by its EXIF orientation."""
     data = read_bytes(path)
-    if has_profile(data):
-        warnings.warn(f"{Path(path).parent}: images with a color profile become sRGB with 8 bits", stacklevel=2)
-        return Image16(read_image(path, max_pixels) * np.uint16(257), SRGB)
     straight = _decode_transparent_tiff(data, path, max_pixels)
     stored = decode_unchanged(data, path, max_pixels) if straight is None else straight
+    stored = turn_upright(stored, data)
     stored = stored if stored.dtype == np.uint16 else stored.astype(np.uint16) * np.uint16(257)
     rgb = np.broadcast_to(np.atleast_3d(stored)[..., 2::-1], (*stored.shape[:2], 3))
-    return Image16(np.ascontiguousarray(rgb, np.uint16), SRGB)
+    image = to_srgb16(np.ascontiguousarray(rgb, np.uint16), data)
+    if image is None:
+        warnings.warn(f"{Path(path).parent}: CMYK images become sRGB with 8 bits", stacklevel=2)
+        image = read_image(path, max_pixels) * np.uint16(257)
+    return Image16(image, SRGB)
 
 
 def read_gray(path: str | Path, max_pixels: int = MAX_PIXELS) -> NDArray[np.uint8]:

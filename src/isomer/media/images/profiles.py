@@ -3,6 +3,7 @@
 import io
 import re
 import warnings
+from contextlib import suppress
 from functools import lru_cache
 from pathlib import Path
 
@@ -11,6 +12,7 @@ from numpy.typing import NDArray
 from PIL import Image, ImageCms, ImageOps
 
 from isomer.media.detection import detect_image
+from isomer.media.images.profiles16 import convert_to_srgb
 
 _SIGNS = (b"acsp", b"iCCP")  # the signature of a profile, and the chunk of a PNG in which it is compressed
 _HEIF_PROFILE = re.compile(rb"colr(?:prof|rICC)(.{4})", re.DOTALL)  # the profile starts with its size
@@ -33,13 +35,13 @@ def to_srgb(image: NDArray[np.uint8], data: bytes, path: str | Path) -> NDArray[
         return image
 
 
-def has_profile(data: bytes) -> bool:
-    """Whether an image has a valid profile that changes its colors."""
+def to_srgb16(image: NDArray[np.uint16], data: bytes) -> NDArray[np.uint16] | None:
+    """Return a 16-bit RGB image [H, W, 3] that was decoded from `data` in sRGB; None if it was made of CMYK."""
     profile = _read_profile(data)
-    try:
-        return profile is not None and _create_transform(profile) is not None
-    except OSError, ImageCms.PyCMSError:
-        return False
+    with suppress(OSError, ImageCms.PyCMSError):  # `to_srgb` warns of a damaged profile
+        if profile and (transform := _create_transform(profile)):
+            return convert_to_srgb(image, profile, transform) if transform.input_mode == "RGB" else None
+    return image
 
 
 def _read_profile(data: bytes) -> bytes | None:
