@@ -70,7 +70,7 @@ def test_the_pipeline_of_the_manual_keeps_times_audio_and_alpha(car_clip: Path, 
     assert process.returncode == 0, process.stderr
     assert "3 frames in" in process.stderr
     result = open_frames("result.mov", audio=True)
-    assert result.audio is not None
+    assert result.tracks.audio
     assert [(frame.input_alpha.min(), frame.input_alpha.max()) for frame in result] == [(0, 255)] * 3
     assert sorted(path.name for path in Path().iterdir()) == ["in", "out", "result.mov"]
 
@@ -89,7 +89,7 @@ def test_named_pipes_carry_what_files_have(
     Path("received").write_bytes(received.result())
     assert list_times(Path("received")) == list_times(clip)
     result = open_frames("received", audio=True)
-    assert result.audio is not None
+    assert result.tracks.audio
     assert result.has_alpha == (name in ("cutout", "prores"))
 
 

@@ -9,6 +9,7 @@ from pathlib import Path
 import av
 import numpy as np
 import pytest
+from av.stream import Disposition
 from numpy.typing import NDArray
 
 from isomer.media import OUTPUT_FORMATS, SegmentedFrame, open_frames, open_output
@@ -111,11 +112,11 @@ def write(video: Path, suffix: str, stride: int = 1, audio: bool = True) -> Path
     return writer.path
 
 
-def beep_times(path: Path) -> list[float]:
+def beep_times(path: Path, track: int = 0) -> list[float]:
     """Return the start times of the beeps in seconds, after the file's edit list is applied."""
     samples, starts = [], []
     with av.open(str(path)) as file:
-        for frame in file.decode(audio=0):
+        for frame in file.decode(audio=track):
             if frame.time is None:  # samples that the decoder added
                 continue
             block = frame.to_ndarray().astype(np.float64)
@@ -163,7 +164,7 @@ def test_audio_is_in_sync(tmp_path: Path, suffix: str, container: str, codec: st
     assert_in_sync(path, events, tolerance=0.025 if codec == "mp2" else 0.003)
     with av.open(str(path)) as file:
         (audio_stream,) = file.streams.audio
-        assert float(file.duration / av.time_base) == pytest.approx(2, abs=0.1)
+        assert float(file.duration / av.time_base) == pytest.approx(2 if container == ".ts" else 1.84, abs=0.05)
         assert len(audio_stream.cctx.layout.channels) == 1
 
 
@@ -185,13 +186,13 @@ def test_audio_is_in_sync(tmp_path: Path, suffix: str, container: str, codec: st
     ],
 )
 def test_audio_is_copied_where_the_container_takes_it(tmp_path: Path, suffix: str, codec: str, expected: str) -> None:
-    video = write_video(tmp_path / "clip.mkv", [0.4], frame_times(0.2), codec=codec)
+    video = write_video(tmp_path / "clip.mkv", [0.4], frame_times(0.04), codec=codec)
     path = write(video, suffix)
     with av.open(str(video)) as before, av.open(str(path)) as after:
         assert after.streams.audio[0].cctx.codec.canonical_name == expected
         if codec.endswith(expected):
             original, copied = (b"".join(map(bytes, file.demux(audio=0))) for file in (before, after))
-            assert original.endswith(copied)
+            assert copied in original
             assert len(copied) > 0.95 * len(original)  # audio before the first frame may be dropped
 
 
@@ -238,7 +239,7 @@ def test_the_number_of_channels_is_kept(tmp_path: Path, suffix: str, layout: str
 
 @pytest.mark.parametrize("suffix", FORMAT_BY_SUFFIX)
 def test_channels_may_have_another_order(tmp_path: Path, suffix: str) -> None:
-    """With the sides before the back, as QuickTime may have them, PyAV's layout aborts the process."""
+    """QuickTime may have the sides before the back."""
     video = write_video(tmp_path / "clip.mov", [0.4], frame_times(0.04), codec="pcm_s16le", layouts=["7.1"])
     usual_layout, other_layout = (
         b"chan" + bytes.fromhex(layout) for layout in ("00000000 00010000 0000063f", "00000000 00800008 00000000")
@@ -263,15 +264,15 @@ def test_sound_after_long_silence_is_encoded(tmp_path: Path) -> None:
     assert_in_sync(write(video, ".mp4"), [0.6, 1.2], tolerance=0.005)
 
 
-def test_only_the_default_audio_track_is_kept(tmp_path: Path) -> None:
-    video = write_video(
-        tmp_path / "clip.mkv", [0.4], frame_times(0.04), layouts=["stereo", "mono", "stereo"], default=1
-    )
-    with pytest.warns(UserWarning, match="only audio track 2 of 3"):
-        path = write(video, ".mp4")
+@pytest.mark.parametrize("suffix", FORMAT_BY_SUFFIX)
+def test_all_audio_tracks_are_kept(tmp_path: Path, suffix: str) -> None:
+    layouts = ["stereo", "mono", "stereo"]
+    video = write_video(tmp_path / "clip.mkv", [0.4], frame_times(0.2), layouts=layouts, default=1)
+    path = write(video, suffix)
     with av.open(str(path)) as file:
-        assert [track.cctx.layout.name for track in file.streams.audio] == ["mono"]
-    assert_in_sync(path, [0.4])
+        assert [track.cctx.layout.name for track in file.streams.audio] == layouts
+        assert [bool(track.disposition & Disposition.default) for track in file.streams.audio] == [False, True, False]
+    assert [beep_times(path, track) for track in range(3)] == [[], [pytest.approx(0.4, abs=0.003)], []]
 
 
 def test_an_edit_list_is_followed(tmp_path: Path) -> None:

@@ -13,7 +13,7 @@ from isomer.masks import Window
 from isomer.media.images.color import ColorSpace, Image16
 from isomer.media.images.decoded import DecodedImage, as_decoded
 from isomer.media.lazy import LazyArray, lazy_field
-from isomer.media.reading.audio import AudioSource
+from isomer.media.reading.tracks import Tracks
 
 HD_FRAME = 2**20
 """Pixels above which the frames that wait between threads take much of the memory."""
@@ -90,25 +90,42 @@ class Frame:
 Frame.image = lazy_field("image")
 
 
+class Sphere(NamedTuple):
+    """How the frames of a 360-degree video lie on a sphere, in the terms of Google's Spherical Video V2."""
+
+    projection: str  # "equirectangular", "cubemap" or "other"
+    pose: tuple[float, float, float]  # yaw, pitch and roll in degrees
+    bounds: tuple[int, int, int, int]  # parts that an equirectangular frame lacks: top, bottom, left, right, of 2**32
+    padding: int  # pixels around each face of a cubemap
+
+
+class Stereo(NamedTuple):
+    """How the images of two eyes are packed into the frames of a video."""
+
+    packing: str  # "side by side", "top and bottom", "frames", "checkerboard", "rows" or "columns"
+    is_right_first: bool
+
+
 class Presentation(NamedTuple):
     """How players are to show the frames of a video."""
 
     field_order: str | None = None  # "tff" or "bff": top or bottom field first; None if frames are not interlaced
-    projection: str | None = None  # such as "360 degrees" or "stereo 3D"; None for one flat image
+    sphere: Sphere | None = None
+    stereo: Stereo | None = None
 
 
 class Source(Protocol):
     """Properties of a sequence of frames that are known before the first is read.
 
-    A source may also have `pixel_aspect`, the width of its pixels divided by their height, a Fraction; `audio`, an
-    `AudioSource`; `tags`, the color space of `Frame.load_image16`; `timecode`, that of its first frame; and
-    `presentation`.
+    A source may also have `pixel_aspect`, the width of its pixels divided by their height, a Fraction; `tracks`, its
+    audio, subtitles and chapters; `tags`, the color space of `Frame.load_image16`; `timecode`, that of its first frame,
+    with `timecode_rate`; and `presentation`.
     """
 
     path: Path  # path of the file or folder
     size: tuple[int, int]  # size of every frame as (width, height), after rotation
     fps: Fraction  # frames per second; the mean if the rate varies
-    count: int | None  # number of frames as the file states or implies it; None if it does not
+    count: int | None  # number of frames as the file states or implies it, which may be wrong; None if it does not
 
 
 class FrameSource(Source, Protocol):
@@ -118,6 +135,27 @@ class FrameSource(Source, Protocol):
     """
 
     def __iter__(self) -> Iterator[Frame]: ...
+
+
+class SourceView:
+    """The properties of a source, of which some have other values; see `Source`."""
+
+    path: Path
+    size: tuple[int, int]
+    fps: Fraction
+    count: int | None
+
+    def __init__(self, source: Source, **changes: object) -> None:
+        vars(self).update(changes, _source=source)
+
+    def __getattr__(self, name: str) -> Any:
+        return getattr(self._source, name)
+
+
+def get_exact_count(source: FrameSource) -> int:
+    """Return the number of frames of a source. Unlike `count` it is no estimate, so it may have to read the file."""
+    count = getattr(source, "exact_count", source.count)
+    return sum(1 for _ in source) if count is None else count
 
 
 def read_frames(source: Iterable[Frame], start: int = 0, stop: int | None = None) -> Iterator[Frame]:
@@ -142,9 +180,9 @@ def pixel_aspect(source: object) -> Fraction:
     return Fraction(getattr(source, "pixel_aspect", 1))
 
 
-def get_audio(source: object) -> AudioSource | None:
-    """Return the audio of a source, or None if it has none."""
-    return cast("AudioSource | None", getattr(source, "audio", None))
+def get_tracks(source: object) -> Tracks | None:
+    """Return the audio, subtitles and chapters of a source; None unless it is a video file."""
+    return cast("Tracks | None", getattr(source, "tracks", None))
 
 
 def get_source_color_space(source: object) -> ColorSpace:
@@ -155,6 +193,11 @@ def get_source_color_space(source: object) -> ColorSpace:
 def get_timecode(source: object) -> str | None:
     """Return the timecode of the first frame of a source, such as 01:02:03:04, or None if it has none."""
     return cast("str | None", getattr(source, "timecode", None))
+
+
+def get_timecode_rate(source: Source) -> Fraction:
+    """Return the frames per second that timecodes count; unlike `fps`, dropped frames do not lower it."""
+    return cast("Fraction", getattr(source, "timecode_rate", source.fps))
 
 
 def get_presentation(source: object) -> Presentation:

@@ -28,11 +28,12 @@ class FrameReference:
         """
         if self.timecode is None:
             return self
-        if int(self.timecode[-2:]) >= round(fps):
+        clock, frames = re.split(r"[:;](?=\d+$)", self.timecode)
+        if int(frames) >= round(fps):
             raise ValueError(f"at {fps:.5g} frames/s a timecode must end with 00 to {round(fps) - 1:02d}")
         timecode = self.timecode
         if first_timecode and ";" in first_timecode:  # people type colons for drop frame too
-            timecode = f"{timecode[:-3]};{timecode[-2:]}"
+            timecode = f"{clock};{frames}"
         number, first = (count_frames(text, fps) for text in (timecode, first_timecode or "0:0:0:0"))
         return FrameReference(number - first if number >= first else number, is_index=True)
 
@@ -155,7 +156,7 @@ def parse_time(text: str) -> FrameReference:
     Raises:
         ValueError: The text is neither; the message says what is wrong.
     """
-    if re.fullmatch(r"\d\d?([:;][0-5]\d){2}[:;]\d\d", text):
+    if re.fullmatch(r"\d\d?([:;][0-5]\d){2}[:;]\d{2,3}", text):
         return FrameReference(0, is_index=True, timecode=text)
     text = text.strip().lower().replace(",", ".")
     if re.fullmatch(r"(\d+:)?\d+:\d+(\.\d*)?", text):

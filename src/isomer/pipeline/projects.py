@@ -16,7 +16,7 @@ from isomer.media import Frame, FrameSource, OutputFormat, open_frames
 from isomer.media.annotations.pairing import pair_with_video
 from isomer.media.annotations.source import open_masks
 from isomer.media.bars import mark_bars
-from isomer.media.frame import seek_frames
+from isomer.media.frame import get_exact_count, seek_frames
 from isomer.media.labels import resize_labels
 from isomer.media.reading.folder import list_frame_files
 from isomer.media.reading.sampling import SampledFrames, select_frames
@@ -282,7 +282,7 @@ def create_project_from_masks(
         stride = indices[1] - indices[0] if len(indices) > 1 else 0
         if not stride or indices != list(range(indices[0], indices[-1] + 1, stride)):
             raise InputError(f"{masks}: a project needs masks of two or more frames without gaps; add the missing ones")
-        if len(indices) != source.count:
+        if len(indices) != get_exact_count(source):
             options = replace(options, stride=stride, start=indices[0], end=indices[-1])
         made_from = fingerprint(files=list_frame_files(Path(masks)))
         if not overwrite and keeps_project(Path(out), source.path, options, made_from):

@@ -18,6 +18,7 @@ from isomer.media import DamagedVideoWarning, Frame, open_frames
 from isomer.media.annotations.source import open_masks
 from isomer.media.frame import pixel_aspect
 from isomer.media.images.files import write_image
+from isomer.media.reading.sampling import SampledFrames
 
 
 def read(path: Path) -> list[Frame]:
@@ -221,8 +222,13 @@ def test_damage_in_the_middle_costs_only_the_frames_it_hits(tmp_path: Path) -> N
     data = path.read_bytes()
     offset = data.index(packets[20])
     path.write_bytes(data[:offset] + bytes(len(packets[20])) + data[offset + len(packets[20]) :])
-    with pytest.warns(DamagedVideoWarning, match="the 39 that decode were processed"):
+    with pytest.warns(DamagedVideoWarning, match="damaged after 20 frames; frames that cannot be decoded"):
         assert len(list(open_frames(path))) == 39
+    with pytest.warns(DamagedVideoWarning, match="damaged after 20 frames"):
+        assert len(list(SampledFrames(open_frames(path), start=18, end=21))) == 4
+    with warnings.catch_warnings(action="error"):  # these excerpts are whole
+        for start, end in ((0, 19), (22, None), (0, "0.4s")):
+            list(SampledFrames(open_frames(path), start=start, end=end))
 
 
 def test_audio_longer_than_the_video_causes_no_warning(tmp_path: Path) -> None:

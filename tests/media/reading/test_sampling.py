@@ -9,7 +9,7 @@ import pytest
 from isomer.errors import InputError
 from isomer.media import OUTPUT_FORMATS, Frame, SegmentedFrame, open_frames, open_output
 from isomer.media.reading.sampling import SampledFrames
-from isomer.media.reading.timestamps import advance_timecode
+from isomer.media.reading.timecode import advance_timecode
 from isomer.media.writing.frames import write_frames
 
 RATE = 16_000

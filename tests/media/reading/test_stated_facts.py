@@ -1,6 +1,5 @@
 """Times as people type them, excerpts with their audio, and what a file states besides its frames."""
 
-import struct
 import zipfile
 from fractions import Fraction
 from pathlib import Path
@@ -116,9 +115,7 @@ def test_an_index_has_the_time_of_its_frame_at_a_variable_rate(tmp_path: Path) -
         encode(tmp_path / "clip.mp4", moving_images(5), times=[0, 0.1, 1, 1.2, 1.5], audio=True), audio=True
     )
     excerpt = SampledFrames(source, start=2, end=3)
-    with excerpt.audio.open() as (stream, packets):
-        times = [float(packet.pts * stream.time_base) for packet, _ in packets if packet]
-    assert (times[0], times[-1]) == pytest.approx((-1, 0.5), abs=0.07)
+    assert (excerpt.tracks.start, excerpt.tracks.length) == pytest.approx((1, 0.5))
 
 
 @pytest.mark.parametrize("name", ["coco", "cvat", "youtube-vis", "zip"])
@@ -172,33 +169,6 @@ def test_a_project_of_masks_keeps_the_rate_of_its_images(tmp_path: Path) -> None
     assert main(["convert", masks, "--video", masks, "--fps", "30", "-o", project, "-q"]) == 0
     assert main(["segment", project, "--edges", "map", "-o", str(tmp_path / "out.mp4"), "-q"]) == 0
     assert open_frames(tmp_path / "out.mp4").fps == 30
-
-
-def add_box(video: Path, name: bytes, content: bytes, parents: list[bytes]) -> None:
-    """Append a box to the last of some nested boxes of an MP4 whose index is at its end."""
-    data, box = bytearray(video.read_bytes()), struct.pack(">I4s", 8 + len(content), name) + content
-    for parent in parents:
-        start = data.rindex(parent) - 4
-        (size,) = struct.unpack_from(">I", data, start)
-        struct.pack_into(">I", data, start, size + len(box))
-    data[start + size : start + size] = box
-    video.write_bytes(data)
-
-
-@pytest.mark.parametrize("projection", ["360 degrees", "stereo 3D", "360 degrees and stereo 3D"])
-def test_a_lost_projection_is_named_in_a_warning(tmp_path: Path, projection: str) -> None:
-    """The boxes are those of Google's Spherical Video, versions 1 and 2."""
-    video, masks = encode(tmp_path / "clip.mp4", moving_images(3)), write_masks(tmp_path / "masks", range(3))
-    if "stereo" in projection:
-        sample = [b"moov", b"trak", b"mdia", b"minf", b"stbl", b"stsd", b"avc1"]
-        add_box(video, b"st3d", bytes([0, 0, 0, 0, 2]), sample)  # left and right
-    if "360" in projection:
-        facts = {"Spherical": "true", "Stitched": "true", "StitchingSoftware": "a", "ProjectionType": "equirectangular"}
-        text = "".join(f"<GSpherical:{name}>{value}</GSpherical:{name}>" for name, value in facts.items())
-        add_box(video, b"uuid", bytes.fromhex("ffcc8263f8554a938814587a02521fdd") + text.encode(), [b"moov", b"trak"])
-    with pytest.warns(UserWarning, match=f"out.mp4: not marked as {projection} like the video"):
-        convert_masks(masks, tmp_path / "out.mp4", formats=["overlay"], video=video)
-    convert_masks(masks, tmp_path / "out", formats=["cutouts"], video=video)  # nobody expects it of images
 
 
 def test_the_documents_of_a_zip_are_limited_together(tmp_path: Path) -> None:

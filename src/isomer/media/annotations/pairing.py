@@ -10,7 +10,7 @@ import numpy as np
 
 from isomer.errors import InputError
 from isomer.media.annotations.source import MaskSource
-from isomer.media.frame import Frame, FrameSource, display_size
+from isomer.media.frame import Frame, FrameSource, display_size, get_exact_count
 from isomer.media.frame_names import match_masks
 from isomer.media.labels import resize_labels
 from isomer.media.reading.folder import FolderSource
@@ -28,7 +28,7 @@ def trim_to_masks(masks: MaskSource, video: FrameSource) -> FrameSource:
 
 def _trim(video: FrameSource, positions: Mapping[int, object]) -> FrameSource:
     indices = sorted(positions)
-    if indices[0] + 1 == video.count:  # an excerpt needs two frames
+    if indices[0] + 1 == get_exact_count(video):  # an excerpt needs two frames
         return video
     step = indices[-1] - indices[-2] if len(indices) > 1 else 2  # the last mask lasts as long as the one before
     return SampledFrames(video, start=indices[0], end=indices[-1] + step - 1)
@@ -63,7 +63,7 @@ def _pair_some(
     mask_iterator = iter(masks)
     same_count = len({len(names) for names in positions.values()}) == 1
     waiting: SegmentedFrame | None = None  # until the next frame with a mask
-    frame_count = video.count or 0
+    frame_count = get_exact_count(video)
     for frame in _trim(video, positions):
         if frame.index in positions:
             if waiting:
@@ -125,11 +125,11 @@ def _match_names(names: Sequence[str] | None, video: FrameSource) -> dict[int, l
     Raises:
         InputError: The names contain several possible frame numbers.
     """
-    if not names or len(names) == video.count:
+    if not names or len(names) == get_exact_count(video):
         return None
     files = {Path(f"{name}.png"): name for name in names}
     # The frames of a video have no names; ffmpeg counts images from 1.
-    counted = ([f"{index + first:05d}" for index in range(video.count or 0)] for first in (0, 1))
+    counted = ([f"{index + first:05d}" for index in range(get_exact_count(video))] for first in (0, 1))
     for stems in [[file.stem for file in video.files]] if isinstance(video, FolderSource) else counted:
         matched, others = match_masks(stems, list(files))
         if not others:

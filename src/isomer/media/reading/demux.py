@@ -3,7 +3,7 @@
 import errno
 import re
 import warnings
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from fractions import Fraction
 from pathlib import Path
 from typing import Any
@@ -73,6 +73,11 @@ def lacks_times(container: InputContainer) -> bool:
 def fraction(ratio: Any, otherwise: int = 0) -> Fraction:
     """Convert a ratio of PyAV, whose type depends on its version; return `otherwise` if it is unknown."""
     return Fraction(ratio or otherwise)
+
+
+def read_tag(tags: Mapping[str, str], name: str) -> str | None:
+    """Return a tag of a file or a stream by its name in lower case, which Matroska spells in capitals."""
+    return next((value for key, value in tags.items() if key.lower() == name), None)
 
 
 def select_video_stream(container: InputContainer, path: Path) -> VideoStream:

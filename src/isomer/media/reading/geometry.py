@@ -12,10 +12,15 @@ from av.sidedata.sidedata import SideData
 from numpy.typing import NDArray
 
 from isomer.masks import window_size
-from isomer.media.frame import Presentation
+from isomer.media.frame import Sphere, Stereo
 from isomer.media.images.decoded import halve_window
 from isomer.media.images.yuv import Planes
 from isomer.media.reading.demux import describe_stream
+
+# By FFmpeg's numbers: AVSphericalProjection and AVStereo3DType
+_PROJECTIONS = {0: "equirectangular", 1: "cubemap", 2: "equirectangular", 3: "equirectangular"}
+_HALF_EQUIRECTANGULAR, _RECTILINEAR = 3, 4
+_PACKINGS = {1: "side by side", 2: "top and bottom", 3: "frames", 4: "checkerboard", 6: "rows", 7: "columns"}
 
 
 class Cropping(NamedTuple):
@@ -33,13 +38,33 @@ def read_cropping(container: InputContainer, stream: VideoStream) -> Cropping:
     return Cropping(*map(int, stated.groups())) if stated else Cropping()
 
 
-def read_presentation(container: InputContainer, stream: VideoStream) -> Presentation:
-    """Return the field order and the projection that a container states."""
-    description = describe_stream(container, stream)
-    first_field = re.search(r"\b(top|bottom) (?:coded )?first", description.partition("\n")[0])
-    patterns = {"360 degrees": r"spherical(?: mapping)?: (?!rectilinear)", "stereo 3D": r"stereo ?3d: (?!2d|unspec)"}
-    projections = [name for name, pattern in patterns.items() if re.search(pattern, description, re.IGNORECASE)]
-    return Presentation(f"{first_field[1][0]}ff" if first_field else None, " and ".join(projections) or None)
+def read_field_order(container: InputContainer, stream: VideoStream) -> str | None:
+    """Return the field order that a container states; see `Presentation`."""
+    first_field = re.search(r"\b(top|bottom) (?:coded )?first", describe_stream(container, stream).partition("\n")[0])
+    return f"{first_field[1][0]}ff" if first_field else None
+
+
+def read_sphere(stream: VideoStream) -> Sphere | None:
+    """Return how the frames of a 360-degree video lie on a sphere; None for a flat video."""
+    mapping = stream.cctx.coded_side_data.get("spherical")
+    if mapping is None:
+        return None
+    kind, *angles, left, top, right, bottom, padding = struct.unpack_from("=4i5I", mapping)  # AVSphericalMapping
+    if kind == _RECTILINEAR:
+        return None
+    if kind == _HALF_EQUIRECTANGULAR:
+        left = right = 2**30  # a quarter of the circle
+    yaw, pitch, roll = (angle / 2**16 for angle in angles)
+    return Sphere(_PROJECTIONS.get(kind, "other"), (yaw, pitch, roll), (top, bottom, left, right), padding)
+
+
+def read_stereo(stream: VideoStream, picture: VideoFrame) -> Stereo | None:
+    """Return how the container or the first frame packs the images of two eyes; None if a frame is one image."""
+    packing = stream.cctx.coded_side_data.get("stereo_3d") or picture.side_data.get("STEREO3D")
+    if packing is None:
+        return None
+    kind, flags = struct.unpack_from("=2i", bytes(packing))  # AVStereo3D
+    return Stereo(_PACKINGS[kind], is_right_first=bool(flags & 1)) if kind in _PACKINGS else None
 
 
 class FrameGeometry:

@@ -1,5 +1,6 @@
 """The packets of a video stream, and an index of them that tells where decoding can start."""
 
+import math
 from bisect import bisect_left, bisect_right
 from collections.abc import Iterator
 from contextlib import suppress
@@ -52,6 +53,13 @@ class PacketIndex:
         # Sorted time stamps of all frames, and (time stamp, packets before) of key frames; replaced as one for threads.
         self._table: tuple[list[int], list[tuple[int, int]]] = ([], [])
         self._is_complete = False
+        self._has_all_frames = False
+
+    def count_frames(self) -> int | None:
+        """Return the number of frames of the video; None if it has an irregular packet."""
+        if not self._is_complete:
+            self._scan(0, math.inf)
+        return len(self._table[0]) if self._has_all_frames else None
 
     def find_entry(self, index: int, time: float) -> EntryPoint | None:
         """Return the last entry point at or before the later of an index and a time; None if it is the first frame."""
@@ -97,6 +105,7 @@ class PacketIndex:
                 is_whole = True
         ordered = sorted(stamps) if is_whole else sorted(stamps)[:-_MAX_REORDERING]
         self._table = (ordered if ordered[:1] == [self._first_stamp] else []), keys
+        self._has_all_frames = is_whole and bool(self._table[0])
         self._is_complete = beyond <= 2 * _MAX_REORDERING
 
 

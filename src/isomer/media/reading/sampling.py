@@ -11,17 +11,19 @@ from isomer.errors import ArgumentError, ArgumentWarning, InputError
 from isomer.media.frame import (
     Frame,
     FrameSource,
-    get_audio,
+    get_exact_count,
     get_presentation,
     get_source_color_space,
     get_timecode,
+    get_timecode_rate,
+    get_tracks,
     pixel_aspect,
     seek_frames,
 )
 from isomer.media.frame_names import parse_frame_names
-from isomer.media.reading.audio import AudioSource
 from isomer.media.reading.folder import FolderSource
-from isomer.media.reading.timestamps import advance_timecode
+from isomer.media.reading.timecode import advance_timecode
+from isomer.media.reading.tracks import Tracks
 from isomer.media.reading.video import VideoSource
 from isomer.options.object_selector import FrameReference, parse_time
 
@@ -31,7 +33,7 @@ _MAX_SHIFT = 0.05
 
 
 class SampledFrames:
-    """Selected frames of a source, with their audio; itself a source, which streams them anew in each iteration.
+    """Selected frames of a source, with their tracks; itself a source, which streams them anew in each iteration.
 
     Frames keep the index and the time that they have in the source, and last until the next selected frame. A frame
     that is held at a start or end time, as in screen recordings, is shortened to the part within the excerpt.
@@ -70,8 +72,9 @@ class SampledFrames:
         if len(opened) < 2:
             raise InputError(self._explain_too_few(len(opened), start, end))
         self._first_index, self._first_time = opened[0].index, opened[0].time
-        timecode = get_timecode(source)
-        self.timecode = timecode and advance_timecode(timecode, self.fps, round(self._first_time * self.fps))
+        timecode, rate = get_timecode(source), get_timecode_rate(source)
+        self.timecode = timecode and advance_timecode(timecode, rate, round(self._first_time * rate))
+        self.timecode_rate = rate
         self.count = self._estimate_count()
         self._opened: Iterator[Frame] | None = chain_frames(opened, frames)
 
@@ -82,15 +85,18 @@ class SampledFrames:
         return start, end, self._stride, self._renumber, self.fps, getattr(self._source, "selection", None)
 
     @cached_property
-    def audio(self) -> AudioSource | None:
-        """Audio from the first to the last selected frame."""
-        audio = get_audio(self._source)
-        if audio is None or (self._first_time == 0 and self._end_index == self._end_time):
-            return audio
-        if self._end_index == math.inf:
-            return audio.trim(self._first_time, self._end_time)
-        following = next(seek_frames(self._source, int(self._end_index) + 1), None)
-        return audio.trim(self._first_time, following.time if following else math.inf)
+    def exact_count(self) -> int:
+        """Number of selected frames, of which `count` is an estimate."""
+        return sum(1 for _ in self.seek())
+
+    @cached_property
+    def tracks(self) -> Tracks | None:
+        """Audio, subtitles and chapters from the first to the last selected frame."""
+        tracks = get_tracks(self._source)
+        if tracks is None or self._end_index == math.inf:
+            return tracks and tracks.trim(self._first_time, self._end_time)
+        last = next(seek_frames(self._source, int(self._end_index)), None)
+        return tracks.trim(self._first_time, last.time + last.duration if last else math.inf)
 
     def __iter__(self) -> Iterator[Frame]:
         opened, self._opened = self._opened, None
@@ -130,6 +136,8 @@ class SampledFrames:
                 yield frame.replace(time=start, duration=self._end_time - start)
             else:
                 yield frame if start == frame.time else frame.replace(time=start, duration=end - start)
+            if frame.index >= self._end_index or end >= self._end_time - _TOLERANCE:
+                return  # without reading on, because damage behind an excerpt does not concern it
 
     def _number(self, frames: Iterator[Frame]) -> Iterator[Frame]:
         return map(self._renumber_frame, frames) if self._renumber else frames
@@ -150,7 +158,8 @@ class SampledFrames:
         selection += "" if start is None else f" from {start}"
         selection += "" if end is None else f" to {end}"
         problem = f"{self.path}: has {'only one frame' if count else 'no frame'}{selection}"
-        if selection and not count and (total := self._source.count):
+        if selection and not count:
+            total = get_exact_count(self._source)
             return f"{problem}; it is {float(total / self.fps):.1f} s long, with frames 0 to {total - 1}"
         return f"{problem}; motion needs at least two"
 
@@ -184,12 +193,22 @@ def resolve_timecode(text: str, source: FrameSource) -> str:
     reference = parse_time(time)
     if reference.timecode is None:
         return text
-    return f"{rest}{separator}{reference.resolve(float(source.fps), get_timecode(source)).value}"
+    return f"{rest}{separator}{_resolve(reference, source).value}"
+
+
+def _resolve(reference: FrameReference, source: FrameSource) -> FrameReference:
+    """Return the index of the frame that is shown at a timecode, which counts dropped frames too; else the same."""
+    rate = get_timecode_rate(source)
+    counted = reference.resolve(float(rate), get_timecode(source))
+    if reference.timecode is None or not isinstance(source, VideoSource):
+        return counted
+    shown = next(seek_frames(source, time=(counted.value + 0.5) / rate), None)
+    return FrameReference(shown.index, is_index=True) if shown else counted
 
 
 def _locate(option: str, value: str | int, source: FrameSource) -> FrameReference:
     try:
-        return parse_time(str(value)).resolve(float(source.fps), get_timecode(source))
+        return _resolve(parse_time(str(value)), source)
     except ValueError as error:
         raise ArgumentError(option, value, str(error)) from error
 

@@ -10,25 +10,13 @@ from av.stream import Stream
 
 from isomer.media.reading.demux import has_flag
 from isomer.media.reading.truncation import mean_rate
-from isomer.options.object_selector import count_frames
 
 _MAX_DEVIATION = 10.0
 """Largest difference of a time stamp from the expected one, in seconds; ffmpeg's -dts_delta_threshold."""
 _MAX_STEP_BACK = 0.1  # seconds by which time stamps may decrease without a jump of the clock
 _MAX_PAUSE = 30 * 3600.0  # longest pause between two packets, in seconds; ffmpeg's -dts_error_threshold
 _SHOWN_PRECISION = 0.0005  # seconds by which players and people round a time
-
-
-def advance_timecode(timecode: str, fps: Fraction, count: int) -> str:
-    """Return the timecode `count` frames after another one; see `count_frames`."""
-    rate = round(fps)
-    skipped = rate // 15 if ";" in timecode else 0
-    number = count_frames(timecode, float(fps)) + count
-    tens, rest = divmod(number, 600 * rate - 9 * skipped)
-    number += skipped * (9 * tens + max(0, rest - skipped) // (60 * rate - skipped))
-    seconds, frames = divmod(number, rate)
-    separator = ";" if skipped else ":"
-    return f"{seconds // 3600 % 24:02d}:{seconds // 60 % 60:02d}:{seconds % 60:02d}{separator}{frames:02d}"
+_TIMED_STREAMS = "audio", "subtitle", "video"
 
 
 class PacketTimestamps:
@@ -41,7 +29,8 @@ class PacketTimestamps:
 
     def __init__(self, container: InputContainer) -> None:
         self._may_jump = has_flag(container, Flags.ts_discont)
-        self._ticks = {s.index: float(s.time_base or 0) for s in container.streams if s.type in ("audio", "video")}
+        self._ticks = {s.index: float(s.time_base or 0) for s in container.streams if s.type in _TIMED_STREAMS}
+        self._subtitles = {s.index for s in container.streams.subtitles}
         self._steps = {s.index: float(1 / mean_rate(container, s)) for s in container.streams.video}
         self._shift = 0.0  # in seconds, like the next three
         self._latest: float | None = None  # of any stream
@@ -54,6 +43,8 @@ class PacketTimestamps:
         if not tick:
             return
         _shift(packet, self._shift / tick)
+        if index in self._subtitles:  # their long pauses are no jumps
+            return
         expected = self._expected.get(index, self._latest if self._may_jump else None)
         if packet.dts is not None and expected is not None:
             decoded = packet.dts * tick

@@ -10,7 +10,7 @@ from av.container import InputContainer
 from av.format import Flags
 from av.stream import Stream
 
-from isomer.media.reading.demux import fraction, has_flag
+from isomer.media.reading.demux import fraction, has_flag, read_tag
 
 _MATROSKA = "matroska,webm"
 _WITH_LENGTH = frozenset({"avi", "ivf", "mov,mp4,m4a,3gp,3g2,mj2", "mxf", "rm", "wtv"})
@@ -99,7 +99,7 @@ def _states_end_as_duration(container: InputContainer) -> bool:
     """Whether the duration that FFmpeg reads is the end, as in Matroska files written by FFmpeg itself."""
     if container.format.name != _MATROSKA:
         return container.format.name in ("asf", "nut")
-    return any(key.lower() == "encoder" and tag.startswith("Lavf") for key, tag in container.metadata.items())
+    return (read_tag(container.metadata, "encoder") or "").startswith("Lavf")
 
 
 def _start(container: InputContainer) -> Fraction:

@@ -17,25 +17,28 @@ from av.container import InputContainer
 from av.stream import Stream
 
 from isomer.errors import InputError
-from isomer.media.frame import LARGE_FRAME, Frame
+from isomer.media.frame import LARGE_FRAME, Frame, Presentation
 from isomer.media.images.color import ColorSpace, Image16, RGBConverter, get_color_space, has_16_bits
 from isomer.media.images.decoded import YUVImage, find_coding
 from isomer.media.images.files import MAX_PIXELS
 from isomer.media.images.yuv import view_planes
-from isomer.media.reading.audio import AudioSource, find_audio
 from isomer.media.reading.demux import (
     ENCRYPTED,
     decoder_options,
     fraction,
     lacks_times,
     open_container,
+    read_tag,
     select_video_stream,
     warn_unused_fps,
 )
-from isomer.media.reading.geometry import FrameGeometry, read_cropping, read_presentation
+from isomer.media.reading.geometry import FrameGeometry, read_cropping, read_field_order, read_sphere, read_stereo
 from isomer.media.reading.packets import EntryPoint, create_index, read_packets, seek_packets
+from isomer.media.reading.timecode import find_timecode_rate, read_timecode
 from isomer.media.reading.timestamps import FrameTimestamps
+from isomer.media.reading.tracks import Tracks, find_tracks
 from isomer.media.reading.truncation import TruncationCheck, mean_rate, stated_count
+from isomer.system.damage import report_damage
 
 _MAX_PIXEL_ASPECT = 4
 """Largest plausible pixel aspect. A larger one is a mistake, or an attack that makes outputs huge: it is ignored."""
@@ -45,7 +48,7 @@ _MAX_THREADS = 16  # frames that FFmpeg decodes at once
 
 
 class DamagedVideoWarning(UserWarning):
-    """A part of a video could not be decoded; the message states how many frames were."""
+    """A part of a video could not be decoded; the message states where."""
 
 
 class _MisleadingIndexError(Exception):
@@ -56,9 +59,9 @@ class VideoSource:
     """The frames of the main video stream of a file; see `FrameSource`.
 
     Cropping, rotation and mirroring of the file are applied, as stated by its first frame. HDR is toned down to SDR.
-    Subtitles and cover art are ignored, and interlaced frames are not deinterlaced. If the frame size changes midway,
-    later frames are scaled to the first. Damage is not fatal: what can be decoded is yielded, then a
-    `DamagedVideoWarning` is issued.
+    Cover art is ignored, and interlaced frames are not deinterlaced. If the frame size changes midway,
+    later frames are scaled to the first. Damage is not fatal: what can be decoded is yielded, with a
+    `DamagedVideoWarning`.
 
     `open_frames` explains the arguments.
 
@@ -67,6 +70,7 @@ class VideoSource:
         pixel_aspect: Width of the pixels divided by their height, after rotation.
         tags: Color space of `load_image16`, or of `Frame.image` if frames have 8 bits.
         timecode: Timecode of the first frame, such as 01:02:03:04; None if the file has none.
+        timecode_rate: Frames per second that timecodes count.
 
     Raises:
         InputError: The file is not a video, has no video stream, is encrypted, or no frame can be decoded; or, also
@@ -82,7 +86,7 @@ class VideoSource:
         # Threads that decode several frames at once take longer for the first one.
         with _open(self.path, self._max_pixels, ThreadType.SLICE) as (container, stream):
             cropping = read_cropping(container, stream)  # before decoding, see `describe`
-            presentation = read_presentation(container, stream)
+            field_order = read_field_order(container, stream)
             pictures = self._decode(container, stream)
             picture = next((picture for picture in pictures if picture is not None), None)
             if picture is None:
@@ -93,15 +97,17 @@ class VideoSource:
             self.tags = get_color_space(picture) if self._has_16_bits else ColorSpace()
             self._geometry = FrameGeometry(picture, cropping)
             self.size = self._geometry.size
-            self.presentation = presentation if self._geometry.keeps_rows else presentation._replace(field_order=None)
+            field_order = field_order if self._geometry.keeps_rows else None
+            self.presentation = Presentation(field_order, read_sphere(stream), read_stereo(stream, picture))
             aspect = fraction(stream.sample_aspect_ratio, 1)
             if not Fraction(1, _MAX_PIXEL_ASPECT) <= aspect <= _MAX_PIXEL_ASPECT:
                 aspect = Fraction(1)
             self.pixel_aspect = 1 / aspect if self._geometry.is_transposed else aspect
-            self.timecode = stream.metadata.get("timecode") or container.metadata.get("timecode")
             stated_fps = mean_rate(container, stream)
             self.fps = fps if fps and lacks_times(container) else stated_fps
             warn_unused_fps(self.path, self.fps, fps)
+            self.timecode_rate = find_timecode_rate(stream, self.fps)
+            self.timecode = read_timecode(container, stream, self.timecode_rate)
             self._time_base = fraction(stream.time_base, 1) * stated_fps / self.fps
             timestamps = FrameTimestamps(self._time_base, self.fps)
             timestamps.read(picture)
@@ -110,16 +116,24 @@ class VideoSource:
             self._index = create_index(self.path, max_pixels, container, stream, picture)
 
     @cached_property
-    def audio(self) -> AudioSource | None:
-        """Audio for the outputs; None if the video has none or it was not requested."""
-        return find_audio(self.path, self._start, self._max_pixels) if self._audio else None
+    def tracks(self) -> Tracks:
+        """Subtitles and chapters for the outputs, and the audio if it was requested."""
+        return find_tracks(self.path, self._start, self._max_pixels, with_audio=self._audio)
+
+    @cached_property
+    def exact_count(self) -> int:
+        """Number of frames: that of the packets or, if those do not tell it, of the decoded frames."""
+        if self._index and (count := self._index.count_frames()):
+            return count
+        with _open(self.path, self._max_pixels) as (container, stream):
+            return sum(picture is not None for picture in self._decode(container, stream))
 
     def align_time(self, time: float) -> float:
         """Return the time from which to look for a frame with this time in the file; see `FrameTimestamps.align`."""
         return FrameTimestamps(self._time_base, self.fps).align(time)
 
     def __iter__(self) -> Iterator[Frame]:
-        """Yield the frames that can be decoded; warn at the end (DamagedVideoWarning) if some cannot."""
+        """Yield the frames that can be decoded; warn (DamagedVideoWarning) where some cannot."""
         return self.seek()
 
     def seek(self, index: int = 0, time: float = 0.0) -> Iterator[Frame]:
@@ -139,13 +153,13 @@ class VideoSource:
         timestamps = FrameTimestamps(self._time_base, self.fps)
         timestamps.skip(entry.earlier_stamps if entry else ())
         count = entry.frame_index if entry else 0
-        damaged_at: int | None = None
+        gaps: set[int] = set()  # indices of the frames before which some are missing
         last: tuple[VideoFrame, float, float] | None = None  # waits for the time of the next frame, which is its end
-        has_started = False
+        has_started, is_intact = False, True
         with _open(self.path, self._max_pixels) as (container, stream):
             for picture in self._decode(container, stream, entry):
                 if picture is None:
-                    damaged_at = count if damaged_at is None else damaged_at
+                    gaps.add(count)
                     self._index = None  # it counts the frames that are lost
                     continue
                 if self._index and not self._index.agrees(count, picture.pts):
@@ -156,19 +170,22 @@ class VideoSource:
                 if last and count > first_index and time >= first_time:
                     has_started = True
                     yield self._to_frame(to_rgb, count - 1, last[0], last[1], time - last[1])
+                # Only now, when the caller has asked for the frame behind it, does a gap concern the caller.
+                if count in gaps and is_intact and (has_started or not (first_index or first_time)):
+                    is_intact = False
+                    self._report_damage(f"damaged after {count} frames; frames that cannot be decoded are left out")
                 last = picture, time, duration
                 count += 1
             if entry and last is None:
                 raise _MisleadingIndexError
             if last and count > first_index and last[1] + last[2] >= first_time:
                 yield self._to_frame(to_rgb, count - 1, *last)
-        if damaged_at is not None:
-            what = f"those {count}" if damaged_at == count else f"the {count} that decode"
-            warnings.warn(
-                f"{self.path.name}: damaged after {damaged_at} frames; {what} were processed",
-                DamagedVideoWarning,
-                stacklevel=2,
-            )
+        if count in gaps:
+            self._report_damage(f"damaged after {count} frames; those {count} were processed")
+
+    def _report_damage(self, problem: str) -> None:
+        report_damage(self.path)
+        warnings.warn(f"{self.path.name}: {problem}", DamagedVideoWarning, stacklevel=3)
 
     def _to_frame(self, to_rgb: RGBConverter, index: int, picture: VideoFrame, time: float, duration: float) -> Frame:
         coding = None if self._has_16_bits or not self._geometry.keeps_planes else find_coding(picture)
@@ -277,7 +294,7 @@ def _from_entry(pictures: list[VideoFrame], entry: EntryPoint | None) -> list[Vi
 
 def _create_decoder(stream: VideoStream) -> VideoCodecContext:
     """Return the decoder of the stream, or another one if that ignores the alpha channel."""
-    has_alpha = any(key.lower() == "alpha_mode" and tag == "1" for key, tag in stream.metadata.items())
+    has_alpha = read_tag(stream.metadata, "alpha_mode") == "1"
     name = _ALPHA_DECODERS.get(stream.cctx.name) if has_alpha else None
     if name is None:
         return stream.cctx

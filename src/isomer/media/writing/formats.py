@@ -35,7 +35,7 @@ from isomer.media.drawing.rendering import (
     render_planes,
     render_probabilities,
 )
-from isomer.media.frame import Source
+from isomer.media.frame import Source, SourceView, get_tracks
 from isomer.media.images.files import IMAGE_SUFFIXES, encode_palette
 from isomer.media.reading.folder import list_images
 from isomer.media.reading.pipe import is_input_pipe
@@ -401,6 +401,8 @@ def open_outputs(
     if options.premultiplied and not any(output.premultiplied for output, _ in outputs):
         formats = " or ".join(name for name, output in OUTPUT_FORMATS.items() if output.premultiplied)
         raise ArgumentError("premultiplied", "", f"not supported by these formats; use {formats}")
+    if options.hides_object and (tracks := get_tracks(source)):  # subtitles and titles may name who is hidden
+        source = SourceView(source, tracks=tracks.without_text())
     with OutputTransaction() as transaction, ExitStack() as resources:
         writers = []
         for output, path in outputs:

@@ -24,23 +24,29 @@ from isomer.media.frame import (
     LARGE_FRAME,
     Frame,
     Pixels,
+    Presentation,
     Source,
     display_size,
-    get_audio,
     get_presentation,
     get_source_color_space,
     get_timecode,
+    get_timecode_rate,
+    get_tracks,
     pixel_aspect,
 )
 from isomer.media.images.color import ColorSpace
 from isomer.media.images.yuv import Planes, to_planes, to_video_frame
-from isomer.media.writing.audio import AudioFormat, AudioWriter
 from isomer.media.writing.frame_writer import FrameWriter
 from isomer.media.writing.pipe import OutputPipe, is_output_pipe
+from isomer.media.writing.projection import mark_projection
+from isomer.media.writing.tracks import TrackWriter
 from isomer.system.files import FileTransaction
 
 # The index comes first, so that browsers play before all is loaded; no random IDs and no version of FFmpeg.
 _MUXER_OPTIONS = {"movflags": "+faststart", "fflags": "+bitexact"}
+_VIDEO_SUFFIXES = ".mkv", ".mov", ".mp4", ".webm"  # of the files that hold more than images
+_SUBTITLE_WAIT = 1_000_000  # microseconds of frames that wait in memory for the next subtitle; FFmpeg's are 10 s
+_MAX_TIMECODE_RATE = 255  # frames per second that a timecode of MP4 and QuickTime can count
 _MUXERS = {".mkv": "matroska"}  # FFmpeg's names of file formats that differ from their suffix
 _STREAMING_OPTIONS = {
     **dict.fromkeys((".mkv", ".webm"), {"cluster_time_limit": "100"}),  # noqa: RUF024
@@ -53,17 +59,6 @@ _FINE_TICKS = 90_000  # time stamps per second that are fine enough for any vari
 _FORMATS = {(): "gray", (3,): "rgb24", (4,): "rgba"}
 _FORMATS16 = {(3,): "rgb48le", (4,): "rgba64le"}
 """FFmpeg's names of image formats, by the axes after height and width."""
-
-_PCM = frozenset({"pcm_f32le", "pcm_s16be", "pcm_s16le", "pcm_s24be", "pcm_s24le", "pcm_s32le"})
-_IN_MP4 = frozenset({"aac", "alac", "flac", "mp3", "opus"})
-_AAC, _OPUS = ("aac", "fltp"), ("libopus", "flt")
-_AUDIO_FORMATS = {
-    ".mp4": AudioFormat(_IN_MP4, *_AAC, may_precede=True),
-    ".mov": AudioFormat(frozenset({"aac", "alac", "mp3"}), *_AAC, filled=_PCM, may_precede=True),
-    ".mkv": AudioFormat(_IN_MP4 | _PCM | {"ac3", "dts", "eac3", "mp2", "vorbis"}, *_AAC),
-    ".webm": AudioFormat(frozenset({"opus", "vorbis"}), *_OPUS),
-}
-"""Audio by the suffix of the file; files with other suffixes have none."""
 
 
 @dataclass(frozen=True)
@@ -125,7 +120,8 @@ class VideoWriter(FrameWriter):
 
     Codecs that store color at half the resolution need an even width and height: the last column or row is repeated.
     Colors have limited range and are tagged. A pixel aspect is stored or, if FFmpeg cannot, the frames are stretched to
-    square pixels. Audio is copied if players of the file format know its codec, and encoded if not.
+    square pixels. Audio, subtitles, chapters, the timecode and the marks of 360-degree and stereo video are kept, as
+    far as the file format allows.
     """
 
     _encoding: Encoding
@@ -138,9 +134,14 @@ class VideoWriter(FrameWriter):
 
     def _open(self, resources: ExitStack) -> None:
         suffix = self._suffix = self._choose_suffix()
+        tracks = get_tracks(self._source) if suffix in _VIDEO_SUFFIXES else None
         options = _MUXER_OPTIONS | self._encoding.muxer_options
         if suffix not in (".mp4", ".mov"):
             del options["movflags"]  # PyAV warns of options that a file format does not have
+        if suffix == ".mp4" and get_presentation(self._source) != Presentation():
+            options["strict"] = "unofficial"  # Google's marks of 360-degree and stereo video are in no standard
+        if tracks and tracks.subtitles:
+            options["max_interleave_delta"] = str(_SUBTITLE_WAIT)
         self._pipe = None
         if is_output_pipe(self.path) and suffix in _STREAMING_OPTIONS:
             self._pipe = OutputPipe(self.path, resources)
@@ -148,17 +149,13 @@ class VideoWriter(FrameWriter):
         self._file: Any = self._pipe or str(self._transaction.file(self.path).absolute())  # a colon is no protocol
         self._container = av.open(self._file, "w", _MUXERS.get(suffix, suffix[1:]), container_options=options)
         resources.callback(self._close_after_error)
-        if suffix == ".mov" and (timecode := get_timecode(self._source)):
-            self._container.metadata["timecode"] = timecode
+        self._rate = self._pass_on_timecode()
         self._size = self._frame_size()
-        self._time_base = self._encoding.time_base or _exact_time_base(self._source.fps)
+        self._time_base = self._encoding.time_base or _exact_time_base(self._rate)
         self._color_space = get_source_color_space(self._source) if self._encoding.keeps_color_space else ColorSpace()
         self._stream = self._add_stream()
-        self._field_marker = self._pass_on_presentation()
-        audio_format, audio = _AUDIO_FORMATS.get(suffix), get_audio(self._source)
-        self._audio: AudioWriter | None = None
-        if audio_format and audio:
-            self._audio = AudioWriter(self._container, audio_format, audio, resources, is_piped=bool(self._pipe))
+        self._field_marker = self._pass_on_fields()
+        self._tracks = tracks and TrackWriter(self._container, suffix, tracks, resources, is_piped=bool(self._pipe))
         try:
             self._container.start_encoding()
         except (av.error.ExternalError, av.error.ArgumentError) as error:
@@ -179,13 +176,21 @@ class VideoWriter(FrameWriter):
             return self.path.suffix.lower()
         return ".mkv" if ".mov" in self.suffixes else self.suffixes[0]
 
-    def _pass_on_presentation(self) -> Graph | None:
-        """Mark an interlaced video as such, and return the filter that marks its frames; warn of what is lost."""
-        field_order, projection = get_presentation(self._source)
-        stream = self._stream
-        if projection:
-            remedy = "set that in your editor or player"
-            warnings.warn(f"{self.path.name}: not marked as {projection} like the video; {remedy}", stacklevel=2)
+    def _pass_on_timecode(self) -> Fraction:
+        """Give the video the timecode of the source; return the frame rate to state, at which FFmpeg counts it."""
+        timecode, rate = get_timecode(self._source), get_timecode_rate(self._source)
+        if timecode is None or self._suffix not in _VIDEO_SUFFIXES:
+            return self._source.fps
+        if self._suffix in (".mp4", ".mov") and round(rate) > _MAX_TIMECODE_RATE:
+            problem = f"cannot have a timecode at more than {_MAX_TIMECODE_RATE} frames/s"
+            warnings.warn(f"{self.path.name}: {problem}; set {timecode} in your editor", stacklevel=2)
+            return self._source.fps
+        self._container.metadata["timecode"] = timecode
+        return rate
+
+    def _pass_on_fields(self) -> Graph | None:
+        """Mark an interlaced video as such, and return the filter that marks its frames; warn if it cannot be."""
+        field_order, stream = get_presentation(self._source).field_order, self._stream
         if field_order is None:
             return None
         codec = self._encoding.codec
@@ -220,8 +225,8 @@ class VideoWriter(FrameWriter):
         """Extend the video to the end of a frame."""
         self._end = frame.time + (frame.duration or self._interval)
         with self._report_errors():
-            if self._audio:
-                self._audio.write(self._end)
+            if self._tracks:
+                self._tracks.write(self._end)
             if self._pipe:
                 self._pipe.flush_frames()
 
@@ -290,17 +295,19 @@ class VideoWriter(FrameWriter):
         width, height = (side + side % 2 * self._has_even_sides for side in self._size)
         options = encoding.options | (encoding.large_options if width * height > LARGE_FRAME else {})
         try:
-            stream = self._container.add_stream(encoding.codec, rate=self._source.fps, options=options)
+            stream = self._container.add_stream(encoding.codec, rate=self._rate, options=options)
         except av.codec.codec.UnknownCodecError as error:
             raise InputError(
                 f"{self.path}: PyAV's FFmpeg has no encoder {encoding.codec} here; install PyAV's own wheel, or choose "
                 "another output"
             ) from error
         assert isinstance(stream, VideoStream)
+        if self._suffix in _VIDEO_SUFFIXES:
+            mark_projection(stream, get_presentation(self._source), self.path, self._suffix)
         stream.cctx.width, stream.cctx.height = width, height
         stream.cctx.pix_fmt = encoding.pixel_format
         context = stream.cctx
-        context.time_base = self._time_base
+        context.time_base, context.framerate = self._time_base, self._rate
         context.sample_aspect_ratio = pixel_aspect(self._source) if encoding.stores_pixel_aspect else Fraction(1)
         # Several threads share one HD frame: each frame that is being encoded takes 20 MB at 1080p.
         context.thread_type = "SLICE" if width * height > HD_FRAME else "AUTO"
@@ -315,8 +322,8 @@ class VideoWriter(FrameWriter):
     def _finish(self) -> None:
         self._encode_waiting(self._ticks(self._end))
         self._encode(None)
-        if self._audio:
-            self._audio.write(math.inf)
+        if self._tracks:
+            self._tracks.finish(self._end)
         self._container.close()
         if self._pipe:
             self._pipe.flush_frames()

@@ -27,9 +27,9 @@ from numpy.typing import NDArray
 
 from isomer.masks import probability_from_uint8, probability_to_uint8
 from isomer.media import Frame, OutputFormat, SegmentedFrame, open_output
-from isomer.media.frame import Source, display_size, get_audio
+from isomer.media.frame import Source, display_size, get_tracks
 from isomer.media.images.files import encode_image
-from isomer.media.reading.audio import AudioSource
+from isomer.media.reading.tracks import Tracks
 from isomer.media.writing.frame_writer import FrameWriter
 from isomer.media.writing.video import open_h264
 from isomer.objects.tracked_object import MapSequence
@@ -57,7 +57,7 @@ class _PreviewSource:
     size: tuple[int, int]
     fps: Fraction
     count: int | None
-    audio: AudioSource | None
+    tracks: Tracks | None
 
 
 @contextmanager
@@ -131,7 +131,8 @@ def _create_format(source: Source, has_audio: bool = True) -> OutputFormat:
     width, height = preview_size(source)
 
     def open_writer(path: Path, source: Source, transaction: FileTransaction) -> FrameWriter:
-        audio = get_audio(source) if has_audio else None
+        tracks = get_tracks(source) if has_audio else None
+        audio = tracks and tracks.only_default_audio()
         preview = _PreviewSource(source.path, (width, 2 * height), source.fps, source.count, audio)
         return open_h264(path, preview, transaction, crf="22", g=str(_KEY_FRAME_INTERVAL), bf="0")
 

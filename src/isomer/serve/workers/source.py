@@ -46,13 +46,14 @@ def read_stated(folder: Path) -> dict[str, Any]:
 
 
 def check_upload(folder: Path, limits: Limits) -> FrameSource:
-    """Check the header of an upload, without decoding a frame, and return its frames."""
+    """Check the size and the length of an upload, and return its frames."""
     if (folder / "video").exists():
         check_video(folder / "video", limits)
     source = open_upload(folder, limits)
     if math.prod(source.size) > limits.pixels:  # an image may state its size only after long metadata
         raise _too_many_pixels(source.path, limits)
-    if source.count is not None and source.count > limits.frames:
+    # The stated number can be too high, as when the audio is longer.
+    if (source.count or 0) > limits.frames and next(seek_frames(source, limits.frames), None):
         raise _too_many_frames(f"{source.path}: {source.count}", limits)
     return source
 
