@@ -7,6 +7,7 @@ _CONSTANTS = {
     "large_frame_pixels": "isomer.media.frame.LARGE_FRAME",
     "parked_frame_side": "isomer.pipeline.frames.parking._MIN_SIDE",
     "zip_document_bytes": "isomer.media.annotations.archive._MAX_BYTES",
+    "web_file_bytes": "isomer.media.streams.web._MAX_BYTES",
     "stored_maps_bytes": "isomer.pipeline.storage.reuse.MAX_BYTES",
     "stored_edges_bytes": "isomer.pipeline.storage.stored_edges._MAX_BYTES",
     "compiled_networks_bytes": "isomer.runtime.cache.MAX_BYTES",

@@ -22,6 +22,15 @@ def test_a_recording_plays_at_its_own_rate():
     np.testing.assert_allclose(play(Timing.RECORDED, 0 * TIMES, start=3), 3 + TIMES, atol=0.002)
 
 
+def test_after_a_stall_a_recording_goes_on_and_a_broadcast_catches_up():
+    sent = np.where(TIMES < 1, 0, 10.0)
+    np.testing.assert_allclose(play(Timing.RECORDED, sent), TIMES + 9 * (TIMES >= 1), atol=0.002)
+    np.testing.assert_allclose(play(Timing.BROADCAST, sent)[-10:], TIMES[-10:], atol=0.002)
+    pace = Pace(Timing.RECORDED)
+    assert [pace.find_delay(*times) for times in ((0, 0), (1, 10), (2, 10))] == [0, 0, 1]
+    assert pace.stalled == 9
+
+
 @pytest.mark.parametrize("timing", [Timing.REAL_TIME, Timing.UNTIMED])
 @pytest.mark.parametrize("speed", [1, 1.05])
 def test_a_camera_is_not_late_by_the_time_that_the_start_took(timing, speed):

@@ -483,6 +483,17 @@ def test_a_download_that_breaks_off_is_an_error(serve: Serve, site: Path, name: 
         read_sides(f"{server.url}/{name}")
 
 
+@pytest.mark.parametrize("framing", ["length", "chunks", "none"])
+def test_an_index_at_the_end_needs_no_ranges_unless_the_file_is_large(serve: Serve, framing: str) -> None:
+    server = serve()
+    server.has_ranges, server.framing = False, framing
+    assert read_sides(f"{server.url}/clip.mp4") == [128] * FRAMES
+    set_limits(web_file_bytes=50_000)
+    assert read_sides(f"{server.url}/fast.mp4") == [128] * FRAMES
+    with pytest.raises(InputError, match="the server sends no ranges of it; save the file first"):
+        read_sides(f"{server.url}/clip.mp4")
+
+
 @pytest.mark.heavy
 @pytest.mark.usefixtures("color_network")
 def test_a_download_in_chunks_that_breaks_off_writes_nothing(
@@ -585,4 +596,4 @@ def test_a_broadcast_goes_on_with_the_segments_that_are_added(serve: Serve, site
     stream = NetworkStream(f"{server.url}/32/live.m3u8", 2**20, Event())
     times = [frame.time for frame in islice(stream, FRAMES)]
     assert times == pytest.approx(np.arange(FRAMES) / 4)
-    assert stream.timing is Timing.RECORDED
+    assert stream.timing is Timing.BROADCAST

@@ -3,6 +3,7 @@
 import math
 import time
 from collections.abc import Iterator
+from contextvars import copy_context
 from fractions import Fraction
 from pathlib import Path
 from threading import Condition, Event, Thread
@@ -45,9 +46,9 @@ class LiveSource:
         self._changed = Condition()
 
     def __iter__(self) -> Iterator[Frame]:
-        """Wait for the next frame and yield the newest one; `Frame.time` is its arrival in seconds."""
+        """Wait for the next frame and yield the newest one; `Frame.time` is its arrival in seconds, without stalls."""
         self._start = time.perf_counter()
-        thread = Thread(target=self._receive, name="isomer-live", daemon=True)
+        thread = Thread(target=copy_context().run, args=[self._receive], name="isomer-live", daemon=True)
         thread.start()
         try:
             while (frame := self._take()) is not None:
@@ -60,7 +61,11 @@ class LiveSource:
 
     def age(self, frame: Frame) -> float:
         """Return the seconds since a frame arrived."""
-        return time.perf_counter() - self._start - frame.time
+        return max(self._read_clock() - frame.time, 0.0)
+
+    def _read_clock(self) -> float:
+        """Return the seconds since the start. They stand still with a recording, so that outputs keep its length."""
+        return time.perf_counter() - self._start - self._pace.stalled
 
     def _receive(self) -> None:
         try:
@@ -68,7 +73,7 @@ class LiveSource:
                 if self._stopped.wait(self._pace.find_delay(frame.time, time.perf_counter())):
                     break
                 with self._changed:
-                    self._newest = frame.replace(time=time.perf_counter() - self._start, duration=0.0)
+                    self._newest = frame.replace(time=self._read_clock(), duration=0.0)
                     self.arrived += 1
                     self._changed.notify()
         except BaseException as error:

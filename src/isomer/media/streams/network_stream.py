@@ -28,6 +28,7 @@ from isomer.media.streams.web import NETWORK_ERRORS, WebClient, WebFile
 from isomer.media.streams.web_session import is_local
 from isomer.system.addresses import describe_address
 from isomer.system.connections import InsecureConnectionError
+from isomer.system.damage import report_damage
 
 _TIMEOUT = 10.0  # seconds after which a silent stream counts as dropped
 _RETRY_SECONDS = 0.5  # between two attempts to reconnect
@@ -109,7 +110,7 @@ class NetworkStream:
             self._has_end = bool(container.duration) or (size > 0 and not is_endless)
             self.timing = Timing.UNTIMED if lacks_times(container) else Timing.REAL_TIME
             if self._has_end or is_playlist:  # which begins some segments before its end, so that it never runs dry
-                self.timing = Timing.RECORDED
+                self.timing = Timing.RECORDED if self._has_end else Timing.BROADCAST
             timestamps = FrameTimestamps(fraction(stream.time_base, 1), self.fps)
             truncation = TruncationCheck(container, stream)
             for packet in container.demux(stream):
@@ -120,6 +121,7 @@ class NetworkStream:
                         yield picture, timestamps.read(picture)[0]
             if self._has_end and stream.duration and truncation.ends_early():
                 self._check_download()
+                report_damage(self.path)
                 self._note(f"{self._name}: is shorter than it states, so frames are missing; check the file")
 
     def _open(self, stack: ExitStack) -> tuple[InputContainer, int] | None:
@@ -132,6 +134,10 @@ class NetworkStream:
             source: Any
             if self._file:
                 source = stack.enter_context(closing(self._file))
+                if self._file.needs_ranges and (source := self._file.read_whole()) is None:
+                    problem = "its index is at its end, and the server sends no ranges of it"
+                    self._note(f"{self._name}: {problem}; save the file first")
+                    return None
                 settings = {"protocol_whitelist": _WEB_PROTOCOLS}
                 if self._file.format == "hls":
                     settings["http_persistent"] = "0"  # FFmpeg has no connection

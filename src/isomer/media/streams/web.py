@@ -22,7 +22,7 @@ from isomer.system.files import temporary_folder
 NETWORK_ERRORS = (httpx2.HTTPError, httpx2.InvalidURL, InsecureConnectionError, OSError, ValueError, ImportError)
 """What a wrong address, a broken connection or a faulty server raises."""
 _HEAD_BYTES = 1024  # of the first read, within which FFmpeg goes back after the header of Motion JPEG
-_MAX_BYTES = 2**28  # of a playlist or an encrypted segment, which are read whole
+_MAX_BYTES = 2**28  # of a playlist, an encrypted segment or a file that needs ranges, which are read whole
 _PAUSES = (0, 1, 3)  # seconds before each attempt in a row to get the rest of a file
 _HEADERS = {
     "User-Agent": "Lavf/{}.{}.{}".format(*av.library_versions["libavformat"]),  # FFmpeg's
@@ -44,6 +44,7 @@ class WebFile:
         format: FFmpeg's name of the format, if the content alone may not tell it.
         playlist: The content with absolute addresses, if it is an HLS playlist; else empty.
         failure: The error by which it has ended early, if any.
+        needs_ranges: Whether it cannot be played from its start, but the server sends it only from there.
     """
 
     def __init__(
@@ -72,6 +73,15 @@ class WebFile:
             self.playlist = hls.resolve_addresses(self._buffer.decode(errors="replace"), self.name)
             self._buffer, self._chunks = bytearray(self.playlist.encode()), iter(())
             self.format, self._is_seekable = "hls", False
+        self.needs_ranges = not self._is_seekable and _has_index_at_end(bytes(self._buffer))
+
+    def read_whole(self) -> io.BytesIO | None:
+        """Return the file in memory; None if it is too large for that, or its download breaks off."""
+        if self.size >= _MAX_BYTES:
+            return None
+        self._receive(_MAX_BYTES)
+        data, self._buffer = self._buffer, bytearray()
+        return None if self.failure or len(data) >= _MAX_BYTES else io.BytesIO(data)
 
     def read(self, count: int) -> bytes:
         """Return up to `count` bytes as soon as there are any, and none at the end."""
@@ -134,6 +144,15 @@ class WebFile:
                     is_resumed = True
                     time.sleep(pause)
         return b""
+
+
+def _has_index_at_end(head: bytes) -> bool:
+    """Whether a file that begins with these bytes is an MP4 or QuickTime whose frames come before their index."""
+    start = 0
+    while head[start + 4 : start + 8] in (b"ftyp", b"free", b"skip", b"uuid", b"wide"):
+        start += max(int.from_bytes(head[start : start + 4]), 8)
+    is_padded = start > len(head)  # as by some cameras, so that the order is unknown
+    return is_padded or head[start + 4 : start + 8] == b"mdat"
 
 
 def _read_version(response: httpx2.Response) -> tuple[int, str | None]:
