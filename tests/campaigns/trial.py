@@ -140,8 +140,9 @@ def judge(
     if fault is not None:
         return fault
     missing = [path.name for path in outputs if not os.path.lexists(path)]
-    if result.code == 0 or (result.code == 1 and may_partly_fail):
-        return Verdict(Outcome.wrong, f"{missing} missing") if missing and result.code == 0 else Verdict(Outcome.right)
+    has_written = result.code in (0, 3)  # the second after a damaged video
+    if has_written or (result.code == 1 and may_partly_fail):
+        return Verdict(Outcome.wrong, f"{missing} missing") if missing and has_written else Verdict(Outcome.right)
     if result.code != 2 or (has_stderr and not _is_one_line(result.err)):
         return Verdict(Outcome.traceback, f"exit code {result.code}: {result.err[-2000:]!r}")
     if outputs and len(missing) < len(outputs):

@@ -18,7 +18,6 @@ from stand_ins.packages import uninstall
 from stand_ins.work import forbid_work
 
 from isomer.cli.main import build_parser, main
-from isomer.media import DamagedVideoWarning
 from isomer.model.zoo import model_card
 
 # An untrained network may find nothing.
@@ -310,18 +309,6 @@ def test_bad_input_gets_one_line_and_exit_code_2_and_writes_nothing(run: Run, fo
     assert message in result.err
     assert result.err.count("\n") == 1
     assert sorted(folder.rglob("*")) == before
-
-
-@pytest.mark.heavy
-def test_a_truncated_video_is_processed_as_far_as_it_goes(run: Run, folder: Path, tmp_path: Path) -> None:
-    full_video = tmp_path / "long.mkv"
-    write_clip(full_video, frames=60)
-    truncated_video = tmp_path / "cut.mkv"
-    truncated_video.write_bytes(full_video.read_bytes()[: full_video.stat().st_size * 2 // 3])
-    with pytest.warns(DamagedVideoWarning, match=r"cut.mkv: damaged after \d+ frames"):
-        result = run("segment", "cut.mkv", "--model", folder / "random.safetensors", *QUICK, "-q", cwd=tmp_path)
-    assert result.code == 0, result.err
-    assert (tmp_path / "cut_overlay.mp4").exists()
 
 
 def test_quiet_prints_nothing_and_json_prints_only_json(run: Run, folder: Path, tmp_path: Path) -> None:

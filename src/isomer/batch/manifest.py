@@ -18,6 +18,7 @@ _KINDS: dict[str, tuple[type, ...]] = {
     **dict.fromkeys(("modified", "frames", "deaths"), (int,)),
     "seconds": (int, float),
     "outputs": (list,),
+    "is_damaged": (bool,),
     **dict.fromkeys(("error", "warning", "inputs"), (str, type(None))),
 }
 _SAVE_INTERVAL = 1.0  # seconds: with thousands of videos, writing the file takes a while
@@ -44,11 +45,12 @@ class VideoRecord:
     error: str | None = None  # why the video failed
     warning: str | None = None  # problem of a video that was segmented all the same
     inputs: str | None = None  # fingerprint of all that the outputs are made from; if it changes, they are made again
+    is_damaged: bool = False  # whether its outputs lack frames that cannot be decoded
 
     def to_dict(self) -> dict[str, Any]:
         """Return the record for the manifest; the names of the fields are keys there, and never change."""
         content = vars(self) | {"state": self.state.value}
-        return {key: value for key, value in content.items() if key != "inputs" or value}
+        return {key: value for key, value in content.items() if key not in ("inputs", "is_damaged") or value}
 
 
 class Manifest:

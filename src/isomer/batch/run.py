@@ -42,6 +42,7 @@ class BatchSummary:
         frames: Number of frames that this run segmented.
         manifest: File with the state of each video.
         warnings: The warnings of this run; the manifest keeps those of each video.
+        damaged: Number of videos, done in this run or before, whose outputs lack frames that cannot be decoded.
     """
 
     done: int
@@ -50,6 +51,7 @@ class BatchSummary:
     frames: int
     manifest: Path
     warnings: tuple[str, ...] = ()
+    damaged: int = 0
 
 
 def segment_batch(
@@ -122,6 +124,7 @@ def segment_batch(
         frames=sum(record.frames for record in done),
         manifest=manifest.path,
         warnings=tuple(map(str, recorded)),
+        damaged=sum(manifest[video].is_damaged for video in videos),
     )
 
 

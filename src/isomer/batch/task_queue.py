@@ -63,8 +63,8 @@ class TaskQueue:
             case Failure(error):
                 self._tasks = deque(other for other in self._tasks if other.video != video)
                 self._finish(video, state=VideoState.failed, error=error)
-            case VideoResult(outputs, frames):
-                self._finish(video, state=VideoState.done, outputs=list(outputs), frames=frames)
+            case VideoResult(outputs, frames, is_damaged):
+                self._finish(video, state=VideoState.done, outputs=list(outputs), frames=frames, is_damaged=is_damaged)
             case NeedsSharding(frames, is_tracked):
                 shards = split(frames, self.shard, is_tracked)
                 self._missing_shards[video] = len(shards)

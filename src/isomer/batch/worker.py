@@ -31,6 +31,7 @@ from isomer.pipeline.storage.reuse import compute_key
 from isomer.pipeline.storage.store import append_maps, continue_task, find_origin, load_stream
 from isomer.pipeline.storage.stored_parts import StoredWork, append_part, is_intact, list_parts, save_part
 from isomer.runtime import Runtime
+from isomer.system.damage import record_damage
 from isomer.system.files import atomic_path, remove_partial_files, report_write_errors
 from isomer.system.recorded_warnings import capture_warnings
 from isomer.system.replacing import allow_overwriting
@@ -51,10 +52,11 @@ class Task:
 
 @dataclass(frozen=True)
 class VideoResult:
-    """A finished video: the paths of its outputs and its number of frames."""
+    """A finished video: the paths of its outputs, its number of frames, and whether damage has cost some."""
 
     outputs: tuple[str, ...]
     frames: int
+    is_damaged: bool = False
 
 
 @dataclass(frozen=True)
@@ -215,8 +217,9 @@ class BatchWorker:
         paths = self._options.output_paths(video)
         for path in paths.values():
             remove_partial_files(path)  # only one worker at a time writes it
-        count = write([(OUTPUT_FORMATS[name], path) for name, path in paths.items()])
-        return VideoResult(tuple(map(str, paths.values())), count.total)
+        with record_damage() as damaged:
+            count = write([(OUTPUT_FORMATS[name], path) for name, path in paths.items()])
+        return VideoResult(tuple(map(str, paths.values())), count.total, bool(damaged))
 
 
 def _name_video(video: Video, error: str) -> str:

@@ -260,10 +260,12 @@ def add_json_argument(parser: argparse.ArgumentParser | argparse._ArgumentGroup)
 
 
 def format_summary(arguments: argparse.Namespace, summary: Mapping[str, object]) -> str:
-    """Return the summary of a command as JSON, with the warnings that it has given, if there are any."""
+    """Return the summary of a command as JSON, with its warnings if there are any, and whether a video was damaged."""
     content = {key: value for key, value in summary.items() if key != "warnings"}  # those lack the command's wording
     if arguments.warnings:
         content["warnings"] = list(map(describe_warning, arguments.warnings))
+    if arguments.damaged_videos:
+        content["is_damaged"] = True
     return json.dumps(content, indent=2, default=str)
 
 

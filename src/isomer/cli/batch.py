@@ -1,7 +1,7 @@
 """Segment many videos; run it again to resume.
 
 The output folder has the same subfolders as the input. Its manifest.json has the state of each video. If a video fails,
-the others continue, and the exit code is 1.
+the others continue, and the exit code is 1. If none fails but one is damaged, so that its outputs lack frames, it is 3.
 """
 
 from __future__ import annotations
@@ -20,6 +20,7 @@ from isomer.cli._arguments import (
     spell_options,
 )
 from isomer.cli._overwrite import add_overwrite_argument
+from isomer.system.damage import DAMAGE_EXIT_CODE
 
 if TYPE_CHECKING:
     from isomer.batch import VideoRecord
@@ -75,10 +76,13 @@ def run(arguments: argparse.Namespace) -> int:
             started=start,
             progress=progress,
         )
+    damaged = f", {summary.damaged} damaged" if summary.damaged else ""
     print_result(
         arguments,
         f"{summary.done} videos ({summary.frames} frames) done, {summary.skipped} done before, "
-        f"{summary.failed} failed; see {arguments.out / summary.manifest.name}",
+        f"{summary.failed} failed{damaged}; see {arguments.out / summary.manifest.name}",
         **vars(summary),
     )
-    return 1 if summary.failed else 0
+    if summary.failed:
+        return 1
+    return DAMAGE_EXIT_CODE if summary.damaged else 0

@@ -32,6 +32,7 @@ from isomer.errors import (
     suggestion,
 )
 from isomer.system.addresses import hide_credentials
+from isomer.system.damage import DAMAGE_EXIT_CODE, record_damage
 from isomer.system.files import suggest_file
 from isomer.system.process_settings import let_idle_threads_sleep, return_large_blocks
 from isomer.system.progress import erase_bar
@@ -106,7 +107,7 @@ def build_parser(only: str | None = None) -> argparse.ArgumentParser:
 
 
 def main(argv: Sequence[str] | None = None) -> int:
-    """Run a command line and return its exit code: 2 for bad input, 128 + N after signal N."""
+    """Run a command line and return its exit code: 2 for bad input, 3 for a damaged video, 128 + N after signal N."""
     warnings.formatwarning = _format_warning
     handler = logging.StreamHandler()
     handler.setFormatter(_LogFormatter())
@@ -130,12 +131,18 @@ def main(argv: Sequence[str] | None = None) -> int:
         if arguments.quiet or arguments.verbose:
             log.setLevel(logging.WARNING if arguments.quiet else logging.DEBUG)
         is_piped = _check_pipes(name, arguments)
-        with termination, redirect_stdout(sys.stderr) if is_piped else nullcontext(), record_warnings() as recorded:
+        with (
+            termination,
+            redirect_stdout(sys.stderr) if is_piped else nullcontext(),
+            record_warnings() as recorded,
+            record_damage() as damaged,
+        ):
             recorded += first_warnings
-            arguments.warnings = recorded  # for `format_summary`
+            arguments.warnings, arguments.damaged_videos = recorded, damaged  # for `format_summary`
             code = int(arguments.run(arguments))
             print(end="", flush=True)
-            return code
+            # A correction reads only some frames, and is complete whichever they are.
+            return code or (DAMAGE_EXIT_CODE if damaged and name != "correct" else 0)
     except ArgumentError as error:
         subject = f"{option_flag(error.argument)} {error.value}".rstrip()
         return _fail(spell_options(f"{subject}: {error.problem}"))

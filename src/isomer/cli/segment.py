@@ -25,6 +25,7 @@ from isomer.system.progress import show_progress
 PIPES = ("input", "out")
 
 _FEW_FRAMES = 100  # in an excerpt, or before it, whose limits may have been meant in seconds
+_IF_TRUE = "replaced", "is_damaged"  # of the summary, which the JSON has only if they apply
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
@@ -61,7 +62,7 @@ def run(arguments: argparse.Namespace) -> int:
     print_result(
         arguments,
         f"{summary.frames} frames in {summary.seconds:.1f} s ({rate:.1f} frames/s): wrote {written}",
-        **{key: value for key, value in vars(summary).items() if value is not None and (value or key != "replaced")},
+        **{key: value for key, value in vars(summary).items() if value is not None and (value or key not in _IF_TRUE)},
     )
     limits = {name: str(getattr(arguments, name)) for name in ("start", "end")}
     indices = {name: int(text) for name, text in limits.items() if text.isdecimal() and int(text)}

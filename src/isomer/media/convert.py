@@ -19,6 +19,7 @@ from isomer.media.writing.frames import refuse_if_empty, warn_if_empty, write_al
 from isomer.options import MaskAdjustments, VideoOptions, parse_fps
 from isomer.options.keywords import LayerKeywords, read_keywords, show_keywords
 from isomer.options.option_group import is_given
+from isomer.system.damage import record_damage
 from isomer.system.replacing import allow_overwriting
 
 _FORMATS = {
@@ -44,6 +45,7 @@ class ConversionSummary:
     frames: int
     frames_to_check: tuple[int, ...] | None
     replaced: tuple[Path, ...]
+    is_damaged: bool = False
 
 
 @show_keywords(LayerKeywords)
@@ -90,7 +92,8 @@ def convert_masks(
         **options: Those of `isomer.options.layer_options.LayerOptions`.
 
     Returns:
-        The `outputs` and the number of `frames`, with `frames_to_check` and `replaced` as in `isomer.pipeline.Summary`.
+        The `outputs` and the number of `frames`, with `frames_to_check`, `replaced` and `is_damaged` as in
+        `isomer.pipeline.Summary`.
 
     Raises:
         InputError: An input, an output or an option is invalid; nothing is written.
@@ -136,9 +139,9 @@ def convert_masks(
     check_empty = refuse_if_empty if chosen.hiding else warn_if_empty
     frames = check_empty(frames, chosen.threshold, str(opened_masks.path))
     render_options = RenderOptions.from_options(chosen, source)
-    with allow_overwriting(overwrite):
+    with allow_overwriting(overwrite), record_damage() as damaged:
         count = write_all(zip(outputs, paths, strict=True), source, frames, render_options, opened_video or ())
-    return ConversionSummary(paths, count.total, count.to_check, replaced)
+    return ConversionSummary(paths, count.total, count.to_check, replaced, bool(damaged))
 
 
 def _choose_formats(options: VideoOptions, output: str | Path | None, *, has_video: bool) -> Sequence[str]:

@@ -21,6 +21,7 @@ from isomer.pipeline.outputs import segment_to_outputs
 from isomer.pipeline.points import Location, check_location, resolve_points
 from isomer.pipeline.projects import open_project, write_project
 from isomer.pipeline.results.project import is_project
+from isomer.system.damage import record_damage
 from isomer.system.progress import show_progress
 from isomer.system.recorded_warnings import record_warnings
 from isomer.system.replacing import allow_overwriting
@@ -39,6 +40,7 @@ class Summary:
         frames_to_check: Indices of the frames in which a hidden object may show; None unless an output hides objects.
         replaced: Those of the outputs that have taken the place of earlier ones.
         warnings: Texts of the warnings that the call has issued or logged.
+        is_damaged: Whether the outputs lack frames, because the video is damaged there.
     """
 
     outputs: tuple[Path, ...]
@@ -47,6 +49,7 @@ class Summary:
     frames_to_check: tuple[int, ...] | None = None
     replaced: tuple[Path, ...] = ()
     warnings: tuple[str, ...] = ()
+    is_damaged: bool = False
 
 
 @show_keywords(VideoKeywords)
@@ -104,7 +107,7 @@ def write_video(
     output_formats = [find_format(name) for name in dict.fromkeys(options.formats)]
     warn_unused_options(options, output_formats)
     image16 = any(form.needs_image16 for form in output_formats)
-    with allow_overwriting(overwrite), ExitStack() as stack:
+    with allow_overwriting(overwrite), record_damage() as damaged, ExitStack() as stack:
         opened = None
         if is_project(video):
             opened = stack.enter_context(open_project(video, replace(options, start=None, end=None), image16=image16))
@@ -125,4 +128,5 @@ def write_video(
             count = write_corrected(project, frames, outputs, options, point)
         else:
             count = segment_to_outputs(frames, outputs, options, at=point)
-    return Summary(paths, count.total, time.perf_counter() - started, count.to_check, replaced)
+    seconds = time.perf_counter() - started
+    return Summary(paths, count.total, seconds, count.to_check, replaced, is_damaged=bool(damaged))
