@@ -326,6 +326,23 @@ def test_a_sheet_that_fails_takes_the_new_project_back() -> None:
     assert sorted(path.name for path in Path().iterdir()) == ["a.png", "clip", "drawn"]
 
 
+def test_synth_writes_a_sequence_whole_or_not_at_all() -> None:
+    Path("out/00000/flow/00001.png").mkdir(parents=True)
+    assert run("synth out --size 32x32 --frames 3") == 2
+    assert [path for path in Path("out").rglob("*") if path.is_file()] == []
+
+
+def test_plots_that_fail_take_the_tables_back() -> None:
+    pytest.importorskip("matplotlib")
+    shutil.copytree("drawn", "truth/car")
+    Path("plots").write_text("no folder")
+    before = read_files()
+    assert (
+        run("evaluate zvos truth truth --protocol all-frames --measures J --workers 1 --save a.csv --plots plots") == 2
+    )
+    assert read_files() == before
+
+
 def test_plots_keep_other_images(capsys: pytest.CaptureFixture[str]) -> None:
     pytest.importorskip("matplotlib")
     for name in ("truth/car/0", "ours/car/0", "plots/logo", "plots/J-car"):

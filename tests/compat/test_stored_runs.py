@@ -157,7 +157,10 @@ def test_predictions_whose_model_is_gone_are_made_again(color_network, tmp_path:
     shutil.copy(STORED / "maps/predictions.json", maps)
     (maps / "car").mkdir()
     earlier = Path(shutil.copy(STORED / "data/car/masks/00000.png", maps / "car")).read_bytes()
-    assert main(["predict", str(STORED / "data"), "-o", str(maps), "--edges", "map", "-q"]) == 0
+    command = ["predict", str(STORED / "data"), "-o", str(maps), "--edges", "map", "-q"]
+    assert main(command) == 2  # that release left no mark in its maps
+    assert (maps / "car/00000.png").read_bytes() == earlier
+    assert main([*command, "--overwrite"]) == 0
     assert (maps / "car/00000.png").read_bytes() != earlier
     assert len(list(maps.glob("car/*.png"))) == 3
 

@@ -107,7 +107,7 @@ def test_a_folder_never_has_maps_of_two_versions(tmp_path: Path) -> None:
 def test_maps_of_another_method_are_neither_adopted_nor_replaced(tmp_path: Path) -> None:
     write_frames(tmp_path / "data/dog")
     write_frames(tmp_path / "maps/dog")
-    with pytest.raises(InputError, match="is no map of Isomer"):
+    with pytest.raises(InputError, match="is no output of Isomer"):
         list(list_skipped(tmp_path))
     assert [path.name for path in (tmp_path / "maps").iterdir()] == ["dog"]
 

@@ -14,7 +14,8 @@ from isomer.evaluate.reading import PredictionReader
 from isomer.evaluate.results import Evaluation
 from isomer.media.annotations.mask_interpreter import Mask
 from isomer.media.writing.own_files import find_other_image
-from isomer.system.files import atomic_path
+from isomer.media.writing.transaction import OutputTransaction
+from isomer.system.files import report_write_errors
 
 _LOWER_IS_BETTER = ("MAE", "T")
 _WORST = 12
@@ -23,7 +24,7 @@ _TILE_WIDTH = 320
 
 
 def save_plots(evaluation: Evaluation, folder: str | Path) -> list[Path]:
-    """Write the plots of an evaluation as PNG files.
+    """Write the plots of an evaluation as PNG files, all or none.
 
     `<measure>-bars.png`: all sequences and methods; `<measure>-<sequence>.png`: the first measure over time;
     `curves.png`: precision against recall, F and E against the threshold; `worst-<method>.png`: the twelve worst frames
@@ -33,11 +34,12 @@ def save_plots(evaluation: Evaluation, folder: str | Path) -> list[Path]:
     import matplotlib
 
     written: list[Path] = []
-    with matplotlib.rc_context({"text.parse_math": False, "text.usetex": False}):  # names may contain $
+    plain_text = matplotlib.rc_context({"text.parse_math": False, "text.usetex": False})  # names may contain $
+    with plain_text, OutputTransaction() as transaction, report_write_errors(Path(folder)):
+        hidden = transaction.folder(Path(folder))
         for name, figure in _draw_plots(evaluation):
+            figure.savefig(hidden / f"{name}.png", dpi=150, metadata={"Software": "Isomer"})
             written.append(Path(folder) / f"{name}.png")
-            with atomic_path(written[-1]) as temporary:
-                figure.savefig(temporary, dpi=150, metadata={"Software": "Isomer"})
     return written
 
 

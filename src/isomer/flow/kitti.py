@@ -7,8 +7,10 @@ import numpy as np
 
 from isomer.errors import InputError
 from isomer.flow import Flow
+from isomer.media.images import png
 from isomer.media.images.files import decode_unchanged, read_bytes
-from isomer.media.writing.transaction import write_signed_png
+from isomer.media.writing.transaction import OutputTransaction
+from isomer.system.files import report_write_errors
 
 
 def write_kitti_flow(path: str | Path, flow: Flow) -> None:
@@ -17,10 +19,16 @@ def write_kitti_flow(path: str | Path, flow: Flow) -> None:
     Raises:
         InputError: The file cannot be written.
     """
+    with OutputTransaction() as transaction, report_write_errors(Path(path)):
+        transaction.file(Path(path)).write_bytes(encode_kitti_flow(flow))
+
+
+def encode_kitti_flow(flow: Flow) -> bytes:
+    """Return the PNG that `write_kitti_flow` writes."""
     values = np.clip(np.rint(flow * 64.0) + 2**15, 0, 2**16 - 1)
     channels = [np.ones_like(values[..., 0]), values[..., 1], values[..., 0]]  # BGR: valid, y, x
     _, data = cv2.imencode(".png", np.stack(channels, -1).astype(np.uint16), [cv2.IMWRITE_PNG_COMPRESSION, 4])
-    write_signed_png(path, data.tobytes())
+    return png.add_signature(data.tobytes())
 
 
 def read_kitti_flow(path: str | Path) -> Flow:

@@ -1,6 +1,6 @@
 """Which files Isomer may replace: empty ones, its own that are unchanged, and any that the user gives up.
 
-Every file for the user is written through a `GuardedTransaction`. Long work calls `check_replaceable` before it begins.
+Every file for the user is written through a `GuardedTransaction`. Long work also checks its paths before it begins.
 """
 
 import os
@@ -13,6 +13,7 @@ from pathlib import Path
 from isomer.errors import InputError
 from isomer.system.checksums import FileKind, compute_checksum, is_recorded, record_files, was_written
 from isomer.system.files import FileTransaction, report_write_errors
+from isomer.system.fingerprint import read_chunks
 
 _PROJECT_SUFFIXES = ".isomer.json", ".isomer.zip"
 
@@ -56,11 +57,6 @@ def find_recorded_origin(path: Path, *kinds: FileKind) -> Origin:
     return Origin.OTHER if was_written(path) else Origin.UNPROVEN
 
 
-def is_unproven(path: Path) -> bool:
-    """Return whether there is a file with content that no recorded checksum proves to be Isomer's."""
-    return has_content(path) and find_recorded_origin(path, *FileKind) is not Origin.OWN
-
-
 def refuse_foreign(file: Path | None) -> None:
     """Raise InputError for a file that is not Isomer's, if there is one, unless the user has given it up."""
     if file and not may_overwrite():
@@ -78,7 +74,7 @@ def check_replaceable(*paths: Path | None) -> None:
     """Raise InputError unless each path is free, or has an unchanged file of `save_file`."""
     for path in filter(None, paths):
         refuse_project(path)
-        if is_unproven(path):
+        if has_content(path) and find_recorded_origin(path, *FileKind) is not Origin.OWN:
             refuse_foreign(path)
 
 
@@ -119,11 +115,17 @@ class GuardedTransaction(FileTransaction):
             refuse_project(path)  # an image in a folder may be a link
             with report_write_errors(path):
                 checksums[path] = compute_checksum(hidden)
-                if not may_overwrite() and self._would_lose(path, checksums[path]):
+                if not may_overwrite() and self._would_lose(path, hidden):
                     refuse_foreign(path)
         with super()._publish():
             yield
         record_files(checksums, self.kind)
 
-    def _would_lose(self, path: Path, new_checksum: bytes) -> bool:
-        return has_content(path) and self.find_origin(path) is not Origin.OWN and compute_checksum(path) != new_checksum
+    def _would_lose(self, path: Path, new: Path) -> bool:
+        return has_content(path) and self.find_origin(path) is not Origin.OWN and not _begins_with(new, path)
+
+
+def _begins_with(new: Path, old: Path) -> bool:
+    """Return whether a new file has all bytes of an old one: it is the same, or a crash has cut the old one short."""
+    with new.open("rb") as file:
+        return all(file.read(len(chunk)) == chunk for chunk in read_chunks(old))

@@ -18,7 +18,9 @@ from isomer.errors import InputError, brief
 from isomer.media.annotations.mask_image import UNKNOWN
 from isomer.model.checkpoint import save_model
 from isomer.model.network import Isomer
+from isomer.system.checksums import FileKind
 from isomer.system.files import atomic_path, lock_folder
+from isomer.system.replacing import Origin, find_recorded_origin, has_content
 from isomer.training.batch_norm import share_batch_norm
 from isomer.training.build import (
     MicroBatches,
@@ -63,6 +65,7 @@ def _train(config: TrainConfig, fabric: Fabric, resume: bool) -> bool:
     path = config.output / "last.pt"
     if path.exists() and not resume:
         raise InputError(f"{path}: belongs to an earlier run; use resume=True or another output")
+    _check_weights(config.output, is_resumed=path.exists())
 
     with _report_hardware_errors(config.hardware):
         fabric.launch()
@@ -235,10 +238,18 @@ def _stop_at(folder: Path, step: int, rank: int, batches: Sequence[Batch]) -> No
     )
 
 
+def _check_weights(folder: Path, *, is_resumed: bool) -> None:
+    """Refuse a folder in which the run would replace weights that somebody else has written or changed."""
+    allowed = {Origin.OWN, Origin.UNPROVEN} if is_resumed else {Origin.OWN}  # a run may go on on another machine
+    for path in folder / "best.safetensors", folder / "last.safetensors":
+        if has_content(path) and find_recorded_origin(path, FileKind.SAVED) not in allowed:
+            raise InputError(f"{path}: exists, and is no output of Isomer, or may have been changed; move it away")
+
+
 def _save_average(config: TrainConfig, average: Isomer, name: str, step: int, scores: dict[str, float]) -> None:
     metadata = {name: value for name, value in average.metadata.items() if name == "license"}
     metadata |= {"data": ", ".join(config.data.sources), "step": str(step + 1), "seed": str(config.seed)}
     if config.model.init is not None:
         metadata["init"] = config.model.init
     metadata |= {key: f"{value:.4f}" for key, value in scores.items()}
-    save_model(average, config.output / f"{name}.safetensors", metadata)
+    save_model(average, config.output / f"{name}.safetensors", metadata, overwrite=True)  # checked at the start

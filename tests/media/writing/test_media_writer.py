@@ -28,6 +28,7 @@ from isomer.media import (
     open_outputs,
 )
 from isomer.media.images.files import read_gray, write_image
+from isomer.system.replacing import allow_overwriting
 
 VIDEOS = ["overlay", "mask", "cutout", "prores"]
 FOLDERS = ["masks", "probabilities", "cutouts", "palette"]
@@ -375,7 +376,7 @@ def test_other_files_of_an_existing_folder_stay(clip: Path, format_name: str, tm
     folder.mkdir()
     for name in ("holiday.txt", "00003.png", "00099.png"):
         (folder / name).write_text("old")
-    with pytest.warns(UserWarning, match=r"out: contains other images, such as 00099\.png, which stay"):
+    with allow_overwriting(), pytest.warns(UserWarning, match=r"out: contains other images, such as 00099\.png, which"):
         write_all(format_name, folder, open_frames(clip))
     assert (folder / "holiday.txt").read_text() == (folder / "00099.png").read_text() == "old"
     assert read_gray(folder / "00003.png").shape == (64, 96)

@@ -8,14 +8,17 @@ import numpy as np
 from numpy.typing import NDArray
 
 from isomer.datasets.synthetic.scene import Scene
-from isomer.flow.kitti import write_kitti_flow
+from isomer.flow.kitti import encode_kitti_flow
 from isomer.media import OUTPUT_FORMATS, Frame, OutputFormat, SegmentedFrame, open_outputs
+from isomer.media.images import png
 from isomer.media.images.files import encode_image
 from isomer.media.writing.own_files import find_other_image
-from isomer.media.writing.transaction import write_signed_png
+from isomer.media.writing.transaction import OutputTransaction
 from isomer.media.writing.video import open_h264
+from isomer.system.files import report_write_errors
 
 _VIDEO = OutputFormat(lambda frame, _: frame.image, open_h264, ".mp4", "H.264 video, the frames as they are")
+_FOLDERS = "frames", "masks", "flow"  # of a sequence
 
 
 class SceneSource:
@@ -53,18 +56,20 @@ def write_clip(frames: SceneSource, video: Path, mask_video: Path | None = None)
 
 def find_other_frame(folder: Path) -> Path | None:
     """Return a numbered image that is not Isomer's in the folders that `write_sequence` writes."""
-    images = (find_other_image(folder / name, ".png", None) for name in ("frames", "masks", "flow"))
+    images = (find_other_image(folder / name, ".png", None) for name in _FOLDERS)
     return next(filter(None, images), None)
 
 
 def write_sequence(frames: SceneSource, folder: Path) -> None:
     """Write a scene as a dataset for training, with the folders `frames`, `masks` and `flow`.
 
-    The flow of a frame leads to the next one, so the last frame has none.
+    The flow of a frame leads to the next one, so the last frame has none. All files are written, or none.
     """
-    for frame, mask in frames.with_masks():
-        write_signed_png(folder / "frames" / f"{frame.name}.png", encode_image(frame.image))
-        write_signed_png(folder / "masks" / f"{frame.name}.png", encode_image(mask))
-        if frame.index > 0:
-            flow = frames.scene.flow(frame.index - 1, frame.index)
-            write_kitti_flow(folder / "flow" / f"{frame.index - 1:05d}.png", flow)
+    with OutputTransaction() as transaction, report_write_errors(folder):
+        images, masks, flows = (transaction.folder(folder / name) for name in _FOLDERS)
+        for frame, mask in frames.with_masks():
+            (images / f"{frame.name}.png").write_bytes(png.add_signature(encode_image(frame.image)))
+            (masks / f"{frame.name}.png").write_bytes(png.add_signature(encode_image(mask)))
+            if frame.index > 0:
+                flow = frames.scene.flow(frame.index - 1, frame.index)
+                (flows / f"{frame.index - 1:05d}.png").write_bytes(encode_kitti_flow(flow))

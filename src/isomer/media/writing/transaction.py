@@ -6,11 +6,10 @@ from pathlib import Path
 from typing import Any, BinaryIO
 
 from isomer.errors import InputError
-from isomer.media.images import png
 from isomer.media.writing.own_files import find_origin
 from isomer.media.writing.pipe import is_output_pipe, is_standard_output, report_output_errors
 from isomer.system.checksums import FileKind
-from isomer.system.files import report_write_errors, temporary_folder
+from isomer.system.files import temporary_folder
 from isomer.system.replacing import GuardedTransaction, Origin
 
 
@@ -52,9 +51,3 @@ class OutputTransaction(GuardedTransaction):
             for path, copy, pipe in self._copies if error[0] is None else ():
                 with report_output_errors(path), copy.open("rb") as content, pipe:
                     shutil.copyfileobj(content, pipe)
-
-
-def write_signed_png(path: str | Path, data: bytes) -> None:
-    """Write an encoded PNG as an output, which a later run may replace."""
-    with OutputTransaction() as transaction, report_write_errors(Path(path)):
-        transaction.file(Path(path)).write_bytes(png.add_signature(data))
