@@ -79,8 +79,8 @@ _COMMANDS_INTRODUCTION = """\
 and `--help-all` lists all of them. Options that several commands have are under [Shared options](#shared-options).
 
 * On a terminal, Isomer asks before it replaces a file that you have named, and a default name that is taken gets a
-  number: `clip_overlay-2.mp4`. Without a terminal, it replaces a file that you have named and its own earlier outputs,
-  and says so in the last line of standard error. To replace other files or corrections, add `--overwrite`.
+  number: `clip_overlay-2.mp4`. Without a terminal, it replaces only its own unchanged outputs, and says so in the last
+  line of standard error. To replace other files or corrections, add `--overwrite`.
 * One bar covers all steps of a command. It names the step, and gives the time left once the speed is steady. Without
   a terminal, you get a line every ten seconds.
 * `-q` prints only warnings and errors. `-v` also prints debug messages and tracebacks.
