@@ -51,7 +51,7 @@ def test_jobs_keep_their_keys(tmp_path: Path) -> None:
     folder = tmp_path / "jobs" / DONE
     said = json.loads((folder / "job.json").read_text())
     added = {"quality": "default", "corrections": [], "undone": [], "progress": 1.0, "settings": {}}
-    added |= {"step": None, "seconds_left": None, "revision": 0}
+    added |= {"step": None, "seconds_left": None, "revision": 0, "is_damaged": False}
     assert jobs[DONE].to_dict() == said | added | {"names": False, "commercial": False, "free_weights": False}
 
 

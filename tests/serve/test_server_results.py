@@ -274,6 +274,7 @@ def test_a_damaged_video_is_done_with_a_warning(client: TestClient, tmp_path: Pa
     assert job["state"] == "done"
     assert 2 <= job["frames_done"] < 10
     assert job["warning"].startswith("video: damaged after ")
+    assert job["is_damaged"]
 
 
 @pytest.mark.parametrize(

@@ -97,6 +97,7 @@ class Job:
         names: Whether the detector finds and names the objects.
         commercial: Whether weights that rule out commercial use are refused.
         free_weights: Whether its masks were made with weights that allow commercial use.
+        is_damaged: Whether its results lack frames, because the video is damaged there.
     """
 
     id: str = field(default_factory=lambda: secrets.token_urlsafe(16))
@@ -128,6 +129,7 @@ class Job:
     names: bool = False
     commercial: bool = False
     free_weights: bool = False
+    is_damaged: bool = False
 
     def to_dict(self) -> dict[str, Any]:
         """Return the job as in its record and the API; the names of the fields are keys there, and never change."""
@@ -144,6 +146,7 @@ class Job:
         values |= {"step": None, "seconds_left": None}  # a stored job does not run
         values.setdefault("free_weights", values["commercial"])
         values.setdefault("revision", 0)
+        values.setdefault("is_damaged", ": damaged after " in str(values["warning"]))
         values.setdefault("progress", float(values["state"] == JobState.done))
         values["state"] = JobState(values["state"])
         if "free_weights" not in content and not values["state"].is_final:  # of version 0.4.0 or earlier

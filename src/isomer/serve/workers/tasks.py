@@ -38,6 +38,7 @@ from isomer.serve.workers.preview import create_preview
 from isomer.serve.workers.projects import check_project, import_project
 from isomer.serve.workers.source import LimitedFrames, check_upload, check_video, open_upload, read_crop, read_stated
 from isomer.serve.workers.worker_process import Report
+from isomer.system.damage import record_damage
 from isomer.system.steps import WRITING, advance, plan
 
 _FONT_SIGNATURES = b"\0\1\0\0", b"OTTO", b"true", b"ttcf", b"wOFF", b"wOF2"
@@ -88,8 +89,17 @@ def segment(
     folder: Path, options: VideoOptions, limits: Limits, report: Report, stream: Stream | None = None
 ) -> JobFields:
     """Segment the upload of a job, and write its results and its preview."""
-    if (folder / PROJECT_FILES).exists():
-        return _restore(folder, options, limits)
+    with record_damage() as damaged:
+        if (folder / PROJECT_FILES).exists():
+            fields = _restore(folder, options, limits)
+        else:
+            fields = _segment_upload(folder, options, limits, report, stream)
+    return fields | {"is_damaged": bool(damaged)}
+
+
+def _segment_upload(
+    folder: Path, options: VideoOptions, limits: Limits, report: Report, stream: Stream | None
+) -> JobFields:
     source = open_upload(folder, limits, audio=options.audio)
     stated, options = read_stated(folder), replace(options, crop=read_crop(folder))
     point = ChosenPoint(tuple(stated["at"])) if "at" in stated else None
