@@ -1,7 +1,6 @@
 """Layers on the page, and the page of `isomer live`, in a browser."""
 
 import http.client
-import os
 import socket
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing
@@ -141,24 +140,24 @@ def test_the_live_page_shows_a_file_with_alpha(browser: Any, tmp_path: Path) -> 
     errors(browser)  # those of the lost connection
 
 
-def test_the_live_page_is_for_this_user_alone(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_the_live_page_is_for_this_user_alone(monkeypatch: pytest.MonkeyPatch) -> None:
     def fetch_status(query: str, host: str = "localhost") -> int:
         with closing(http.client.HTTPConnection(address.netloc)) as connection:
             connection.request("GET", f"/frame?{query}", headers={"Host": host})
             return connection.getresponse().status
 
-    monkeypatch.setenv("XDG_DATA_HOME", str(tmp_path))
     set_limits(live_frame_wait_seconds=0)
-    queries = set()
-    for _ in range(2):
+    queries = []
+    for token in "", "", "sesame":
+        monkeypatch.setenv("ISOMER_TOKEN", token)
         with closing(LivePage(0, OUTPUT_FORMATS["cutout"], RenderOptions())) as page:
             address = urlsplit(page.url)
             assert address.hostname == "127.0.0.1"
             assert [fetch_status(query) for query in ("", "token=other", address.query)] == [401, 401, 204]
             assert fetch_status(address.query, "other.example") == 403
-            queries.add(address.query)
-    assert len(queries) == 1  # a scene of OBS keeps its address
-    assert os.name != "posix" or not any(path.stat().st_mode & 0o077 for path in tmp_path.rglob("*"))
+            queries.append(address.query)
+    assert queries[0] != queries[1]  # what an open tab has told another program is of no use in the next run
+    assert queries[2] == "token=sesame"  # a scene of OBS keeps its address
 
 
 def test_a_page_keeps_its_port_unless_that_is_taken() -> None:

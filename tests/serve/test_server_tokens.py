@@ -1,16 +1,17 @@
 """The commands that serve: when they need a token, and who can read their files. All of them listen on loopback."""
 
+import html
 import os
 import queue
 import re
-import socket
 import stat
+import subprocess
+import sys
 from collections.abc import Callable
 from pathlib import Path
 from typing import Any
-from urllib.parse import parse_qs, urljoin, urlsplit
+from urllib.parse import parse_qs, urlsplit
 
-import httpx2
 import pytest
 from serving import TestClient, submit, wait
 from stand_ins import temporarily
@@ -22,6 +23,12 @@ from isomer.serve.access.browser import open_in_browser
 
 Run = Callable[..., tuple[str, Any]]
 needs_permissions = pytest.mark.skipif(os.name != "posix", reason="Windows has no such permissions")
+
+
+@pytest.fixture(autouse=True)
+def home(tmp_path_factory: pytest.TempPathFactory, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setenv("HOME", str(tmp_path_factory.mktemp("home")))
+    monkeypatch.delenv("WSL_DISTRO_NAME", raising=False)
 
 
 @pytest.fixture
@@ -61,27 +68,53 @@ def test_a_server_for_other_machines_creates_a_token(run: Run, host: str) -> Non
     assert urlsplit(address).hostname in {"127.0.0.1", "::1", host} - {"0.0.0.0", "::"}
 
 
-def test_a_server_on_loopback_needs_no_token(run: Run) -> None:
-    address, statuses = run("serve")
+@pytest.mark.parametrize("words", ["--name videos.example", "--root-path /isomer", "--forwarded-allow-ips 127.0.0.1"])
+def test_a_server_behind_a_proxy_creates_a_token(run: Run, words: str) -> None:
+    assert run("serve", *words.split())[1] == [401, 200, 401]
+
+
+@pytest.mark.parametrize("words", ["", "--name localhost --root-path /"])
+def test_a_server_on_loopback_needs_no_token(run: Run, words: str) -> None:
+    address, statuses = run("serve", *words.split())
     assert (find_token(address), statuses) == (None, [200, 200, 200])
 
 
-def read_redirection(address: str) -> str | None:
-    return httpx2.get(address, trust_env=False).headers.get("location")
+def read_redirection(address: str) -> str:
+    """Return the page that a browser's address leads to."""
+    if not address.startswith("file:"):
+        return address
+    return html.unescape(re.search(r'"0; url=(.*)"', Path.from_uri(address).read_text())[1])
 
 
-def test_the_command_line_of_the_browser_leads_to_the_token_only_once() -> None:
+@needs_permissions
+def test_the_browser_gets_a_private_file_that_a_snap_can_read() -> None:
     opened: queue.Queue[str] = queue.Queue()
     open_pages_with(opened.put)
     page = "http://127.0.0.1:8000/?token=sesame"
     open_in_browser(page)
     address = opened.get()
+    file = Path.from_uri(address)
     assert "sesame" not in address
-    assert read_redirection(urljoin(address, "/guess")) is None
-    with socket.create_connection(("127.0.0.1", urlsplit(address).port)):  # a spare connection of the browser
-        assert read_redirection(address) == page
-    with pytest.raises(httpx2.TransportError):
-        read_redirection(address)
+    assert (read_redirection(address), stat.S_IMODE(file.stat().st_mode)) == (page, 0o600)
+    assert file.parent == Path.home()
+    assert not file.name.startswith(".")
+
+
+@needs_permissions
+def test_the_file_for_the_browser_goes_with_the_program(tmp_path: Path) -> None:
+    program = "import os, sys; from isomer.serve.access.browser import open_in_browser as go; go('http://localhost')"
+    program += "; print(*os.listdir(sys.argv[1]))"
+    environment = os.environ | {"HOME": str(tmp_path), "BROWSER": "true", "WSL_DISTRO_NAME": ""}
+    listed = subprocess.check_output([sys.executable, "-c", program, tmp_path], env=environment, text=True)
+    assert (listed.strip().endswith(".html"), list(tmp_path.iterdir())) == (True, [])
+
+
+def test_the_browser_of_windows_gets_no_file_of_wsl(monkeypatch: pytest.MonkeyPatch) -> None:
+    opened: queue.Queue[str] = queue.Queue()
+    open_pages_with(opened.put)
+    monkeypatch.setenv("WSL_DISTRO_NAME", "Ubuntu")
+    open_in_browser("http://127.0.0.1:8000/?token=sesame")
+    assert opened.get() == "http://127.0.0.1:8000/?token=sesame"
 
 
 def test_the_demo_opens_its_page_with_a_new_token(run: Run, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -1,8 +1,8 @@
 """Start the HTTP API and the web page.
 
-By default only this machine can connect. On any other address, clients need a token: yours, or a new one, which is
-printed. The API is described in docs/server.md and at /openapi.json. Jobs survive a restart; they are deleted when
-they expire.
+By default only this machine can connect. With another --host, or with --name, --root-path or --forwarded-allow-ips,
+clients need a token: yours, or a new one, which is printed. The API is described in docs/server.md and at
+/openapi.json. Jobs survive a restart; they are deleted when they expire.
 """
 
 import argparse

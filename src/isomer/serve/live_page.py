@@ -22,12 +22,10 @@ from isomer.media import OutputFormat, RenderOptions, SegmentedFrame
 from isomer.media.drawing.cover import NeighborCover
 from isomer.media.drawing.rendering import render_mask, render_overlay, render_probabilities
 from isomer.serve.access.browser import open_in_browser
-from isomer.serve.access.tokens import add_token, is_same_token, load_token, read_token
-from isomer.serve.data_folder import find_data_folder
+from isomer.serve.access.tokens import add_token, create_token, is_same_token, read_token
 from isomer.serve.ports import report_port_errors
 
 _HOST = "127.0.0.1"
-_TOKEN_FILE = ".live-token"  # in the data folder
 _FOLDER = Path(__file__).with_name("live")
 _FILES = {
     "/": ("index.html", "text/html; charset=utf-8"),
@@ -48,11 +46,11 @@ class LivePage:
     """Serves the page on a port of loopback, 0 for any, in threads of its own until it is closed.
 
     It shows the images of an output format; for annotations, the overlay. Frames are rendered when a viewer asks for
-    them, so a slow viewer skips some and never delays the camera. Frames need the token in `url`. It is the same in
-    each run, so that an open tab or a scene of OBS goes on working.
+    them, so a slow viewer skips some and never delays the camera. Frames need the token in `url`. It is new in
+    each run, unless `ISOMER_TOKEN` sets it: between runs, another user can take the port and learn it from an open tab.
 
     Raises:
-        InputError: The port is taken, or the token cannot be stored.
+        InputError: The port is taken.
     """
 
     def __init__(self, port: int, output_format: OutputFormat, options: RenderOptions) -> None:
@@ -64,7 +62,7 @@ class LivePage:
         self._frame: SegmentedFrame | None = None
         self._rendered: tuple[int, NDArray[np.uint8]] | None = None
         self._changed, self._rendering = Condition(), Lock()
-        self.token = read_token() or load_token(find_data_folder() / _TOKEN_FILE)
+        self.token = read_token() or create_token()
         with report_port_errors(_HOST, port):
             self._server = _Server((_HOST, port), partial(_Handler, self))
         self.url = add_token(f"http://{_HOST}:{self._server.server_address[1]}", self.token)

@@ -7,6 +7,8 @@ from ipaddress import ip_network
 
 from isomer.options.option_group import OptionGroup, option
 
+LOOPBACK = ("127.0.0.1", "::1", "localhost")
+
 _MAX_SECONDS = 2_000_000  # the system cannot wait longer than 2**31 ms
 
 
@@ -35,6 +37,12 @@ class ServerOptions(OptionGroup):
     forwarded_allow_ips: Sequence[str] = option(
         (), "addresses or networks of the proxies to trust", kind=tuple, metavar="ADDRESS", parse=_parse_network
     )
+
+    @property
+    def is_shared(self) -> bool:
+        """Whether an option says that other machines can reach the server, directly or through a proxy."""
+        has_proxy = self.root_path.strip("/") or self.forwarded_allow_ips
+        return bool(has_proxy) or not {self.host, *self.name} <= set(LOOPBACK)
 
 
 @dataclass(frozen=True)

@@ -32,7 +32,8 @@ def serve(
 
     `options` are those of the segmentation, and the defaults of results. Clients must send the `token` as
     `Authorization: Bearer <token>`, except for the page and `/health`. `lists_jobs` lets every client list the jobs.
-    Such a server, and one that other machines can reach, creates a token if it is given none, and prints it.
+    Such a server, and one that other machines can reach, also through a proxy, creates and prints a token if it is
+    given none.
 
     Raises:
         InputError: The extra is missing, the port is taken, the folder cannot be used, or there is no such model.
@@ -42,13 +43,12 @@ def serve(
 
     from isomer.serve.access.browser import open_in_browser
     from isomer.serve.access.connection import create_config
-    from isomer.serve.access.guard import LOOPBACK
     from isomer.serve.app import create_app
     from isomer.serve.job_queue import JobQueue
 
     host = server.host
     new_token = None
-    if token is None and (lists_jobs or host not in LOOPBACK):
+    if token is None and (lists_jobs or server.is_shared):
         token = new_token = create_token()
     with bind_port(host, server.port) as bound, _create_private_files():
         queue = JobQueue(folder, limits, options)

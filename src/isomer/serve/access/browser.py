@@ -1,53 +1,57 @@
 """Opens a page in the user's browser, and keeps its token from the other users of the machine.
 
-These can read a browser's command line for as long as it runs. So the browser gets an address that works only once, and
-leads to the page. A private file could do that too, but sandboxed browsers, such as Ubuntu's, may not read it.
+These can read a browser's command line. So the browser gets a file that only this user can read, and that leads to the
+page. It lies in the home folder under a visible name, because a browser from a snap, such as Ubuntu's, can read neither
+hidden nor temporary folders.
 """
 
+import atexit
+import html
+import os
+import sys
+import tempfile
 import webbrowser
-from http import HTTPStatus
-from http.server import BaseHTTPRequestHandler
-from socketserver import TCPServer
-from threading import Thread
+from contextlib import suppress
+from pathlib import Path
+from threading import Thread, Timer
 
-from isomer.serve.access.tokens import create_token, is_same_token
+from isomer.system.files import discard
 
-_HOST = "127.0.0.1"
+_FILE_SECONDS = 120  # for which the file stays; the first start of a browser can take a minute
+_REDIRECTION = """<!doctype html>
+<meta charset="utf-8">
+<meta http-equiv="refresh" content="0; url={page}">
+<title>Isomer</title>
+<a href="{page}">Open Isomer</a>
+"""
 
 
 def open_in_browser(page: str) -> None:
-    """Open the address of a page, which may have a token, without waiting for the browser."""
-    redirection = _Redirection(page)
-    Thread(target=redirection.serve_until_used, name="isomer-browser", daemon=True).start()
-    Thread(target=webbrowser.open, args=(redirection.address,), daemon=True).start()
+    """Open the address of a page, which may have a token, without waiting for the browser.
+
+    Without a home folder that can be written, nothing is opened. The user then has the printed address.
+    """
+    with suppress(OSError, RuntimeError):
+        address = page if _runs_on_windows() else _write_redirection(page).as_uri()
+        Thread(target=webbrowser.open, args=(address,), daemon=True).start()
 
 
-class _Redirection(TCPServer):
-    """Answers one request after the other, so that only the first with the right path learns the page's address."""
+def _runs_on_windows() -> bool:
+    """Whether this is Windows, which hides command lines from its other users.
 
-    def __init__(self, page: str) -> None:
-        super().__init__((_HOST, 0), _Handler)
-        self.page, self.path, self.is_used = page, f"/{create_token()}", False
-        self.address = f"http://{_HOST}:{self.server_address[1]}{self.path}"
-
-    def serve_until_used(self) -> None:
-        with self:
-            while not self.is_used:
-                self.handle_request()
+    WSL counts too: it belongs to one user of Windows, whose browser does not find its files.
+    """
+    return sys.platform == "win32" or bool(os.environ.get("WSL_DISTRO_NAME"))
 
 
-class _Handler(BaseHTTPRequestHandler):
-    timeout = 1  # seconds; browsers open spare connections, and send nothing on them
-    server: _Redirection
-
-    def do_GET(self) -> None:
-        if not is_same_token(self.path, self.server.path):
-            self.send_error(HTTPStatus.NOT_FOUND)
-            return
-        self.server.is_used = True
-        self.send_response(HTTPStatus.SEE_OTHER)
-        self.send_header("Location", self.server.page)
-        self.end_headers()
-
-    def log_message(self, *_: object) -> None:
-        """Print nothing."""
+def _write_redirection(page: str) -> Path:
+    """Write a private file that leads to a page. It is removed after a while, or when the program ends."""
+    descriptor, name = tempfile.mkstemp(".html", "open-isomer-", Path.home())
+    path = Path(name)
+    atexit.register(discard, path)
+    removal = Timer(_FILE_SECONDS, discard, [path])
+    removal.daemon = True
+    removal.start()
+    with os.fdopen(descriptor, "w", encoding="utf-8") as file:
+        file.write(_REDIRECTION.format(page=html.escape(page)))
+    return path

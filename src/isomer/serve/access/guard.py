@@ -9,9 +9,7 @@ from urllib.parse import SplitResult, urlsplit
 from fastapi import HTTPException, Request, status
 
 from isomer.serve.access.tokens import is_same_token
-from isomer.serve.options import ServerOptions
-
-LOOPBACK = ("127.0.0.1", "::1", "localhost")
+from isomer.serve.options import LOOPBACK, ServerOptions
 
 
 def guard(token: str | None, server: ServerOptions) -> Callable[[Request], None]:

@@ -6,7 +6,7 @@ import secrets
 from pathlib import Path
 from urllib.parse import urlencode
 
-from isomer.errors import InputError, reason
+from isomer.errors import InputError
 from isomer.system.files import decode_text
 
 
@@ -29,24 +29,6 @@ def read_token(file: Path | None = None) -> str | None:
         raise InputError(f"{file}: cannot be read; use a text file with the token") from error
     if not token:
         raise InputError(f"{file}: is empty; write the token to it")
-    return token
-
-
-def load_token(file: Path) -> str:
-    """Return the token that is kept in a file. The first call creates it, readable by this user alone.
-
-    Raises:
-        InputError: The file cannot be written or read.
-    """
-    try:
-        file.parent.mkdir(0o700, parents=True, exist_ok=True)
-        with os.fdopen(os.open(file, os.O_RDWR | os.O_CREAT, 0o600), "r+", encoding="ascii") as stored:
-            token = stored.read().strip()
-            if not token:
-                token = create_token()
-                stored.write(token)
-    except (OSError, UnicodeDecodeError) as error:
-        raise InputError(f"{file}: cannot keep the token ({reason(error)}); set one in ISOMER_TOKEN") from error
     return token
 
 

@@ -1,9 +1,9 @@
-// Draws the newest frame of `isomer live`. While that does not run there is no picture, and it goes on with the next run.
+// Draws the newest frame of `isomer live`. While that does not run there is no picture. With ISOMER_TOKEN, it goes on with the next run.
 
 const RETRY_MS = 500;
 const STARTING = "Starting: the networks are being loaded.";
-const ENDED = "The source has ended. This page goes on when you run isomer live again.";
-const REFUSED = "This address lacks the token. Use the one that isomer live has printed.";
+const ENDED = "The source has ended.";
+const REFUSED = "This address lacks the token of this run. Use the one that isomer live has printed, or set ISOMER_TOKEN to keep one.";
 const token = new URLSearchParams(location.search).get("token") ?? "";
 const canvas = document.getElementById("canvas");
 const context = canvas.getContext("2d");
