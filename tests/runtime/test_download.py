@@ -51,7 +51,7 @@ class Hub(BaseHTTPRequestHandler):
             self.do_CONNECT()
         elif self.path == "/file":
             self.send_file(self.server.answers.pop(0) if self.server.answers else FILE.size)
-        elif self.server.content and self.path == f"/maker/tiny/resolve/{FILE.revision}/model.safetensors":
+        elif self.server.content and re.fullmatch(f"/maker/tiny/resolve/.*/{self.server.file_name}", self.path):
             facts = {"X-Repo-Commit": FILE.revision, "X-Linked-Etag": FILE.sha256, "X-Linked-Size": FILE.size}
             self.send_head(302, Location=f"{self.server.storage}/file", **facts)
         else:
@@ -87,6 +87,7 @@ class Hub(BaseHTTPRequestHandler):
 def hub(cache, tmp_path, monkeypatch):
     with HTTPServer(("127.0.0.1", 0), Hub) as server:
         server.content, server.has_ranges, server.needs_login = CONTENT, True, False
+        server.file_name = FILE.name
         server.answers, server.starts, server.requests, server.pauses = [], [], [], []
         threading.Thread(target=server.serve_forever, args=(0.01,), daemon=True).start()
         for name in (FOLDER_VARIABLE, *(name for name in os.environ if name.startswith("HF_"))):
@@ -107,6 +108,26 @@ def hub(cache, tmp_path, monkeypatch):
 def test_a_timeout_may_be_as_good_as_endless(hub):
     set_hub_timeouts(10**10)
     assert fetch_weights(FILE)[1] == CONTENT
+
+
+@pytest.mark.heavy
+def test_a_network_of_the_hub_takes_an_endless_timeout_too(hub):
+    from isomer.model.hub import HubIsomer
+
+    set_hub_timeouts(10**10)
+    with pytest.raises(InputError, match=FILE.name):  # it has arrived, but is no checkpoint
+        HubIsomer.from_pretrained(FILE.repository, revision=FILE.revision)
+    assert hub.starts == [0]
+
+
+@pytest.mark.heavy
+def test_the_recipe_of_sam_2_takes_an_endless_timeout_too(hub):
+    from isomer.recipes.sam2 import load_published
+
+    hub.file_name = "config.json"
+    set_hub_timeouts(10**10)
+    with pytest.raises(OSError, match="not a valid JSON file"):  # it has arrived, but is no config
+        load_published(FILE.repository)
 
 
 def test_offline_mode_uses_the_cache_only(hub):
@@ -180,18 +201,19 @@ def test_processes_share_one_download(hub):
     assert hub.starts == [0]
 
 
-def test_the_token_goes_to_the_endpoint_only(hub, monkeypatch):
-    monkeypatch.setenv("HF_TOKEN", "secret")
+@pytest.mark.parametrize("is_stored", [False, True])
+def test_no_token_is_sent_for_a_public_file(hub, monkeypatch, tmp_path, is_stored):
+    if is_stored:
+        (tmp_path / "token").write_text("secret")
+    else:
+        monkeypatch.setenv("HF_TOKEN", "secret")
     fetch_weights(FILE)
-    tokens = {path.rpartition("/")[2]: headers["Authorization"] for path, headers in hub.requests}
-    assert tokens == {FILE.name: "Bearer secret", "file": None}
+    assert {headers["Authorization"] for _, headers in hub.requests} == {None}
 
 
-@pytest.mark.parametrize(("token", "login"), [("sec\0ret", ""), ("secrät", ""), ("", "me:secret@")])
-def test_no_message_quotes_a_secret(hub, tmp_path, token, login):
+def test_no_message_quotes_a_secret(hub):
     hub.content = b""
-    (tmp_path / "token").write_text(token)
-    set_hub_endpoint(f"http://{login}127.0.0.1:{hub.server_port}")
+    set_hub_endpoint(f"http://me:secret@127.0.0.1:{hub.server_port}")
     with pytest.raises(InputError, match="cannot be downloaded") as caught:
         fetch_weights(FILE)
     assert "sec" not in str(caught.value)

@@ -4,6 +4,7 @@ from pathlib import Path
 from typing import Any, Self
 
 from isomer.errors import require
+from isomer.system.hub_timeouts import limit_hub_timeouts
 
 require("isomer.model.hub", "hub", "torch", "safetensors", "huggingface_hub")
 from huggingface_hub import (  # noqa: E402 (after the check that it is installed)
@@ -57,6 +58,12 @@ class HubIsomer(
 
     def _save_pretrained(self, save_directory: Path) -> None:
         save_model(self, save_directory / constants.SAFETENSORS_SINGLE_FILE)
+
+    @classmethod
+    def from_pretrained(cls, *arguments: Any, **options: Any) -> Self:
+        """Load a network from a folder, or from a repository at the Hub; see `PyTorchModelHubMixin`."""
+        limit_hub_timeouts()
+        return super().from_pretrained(*arguments, **options)
 
     @classmethod
     def _from_pretrained(cls, *, model_id: str, config: object = None, **options: Any) -> Self:

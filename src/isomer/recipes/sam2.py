@@ -27,6 +27,7 @@ from isomer.runtime.exporting.conversion import export_onnx, name_nodes, store_a
 from isomer.runtime.exporting.quantization import quantize
 from isomer.runtime.network import Inputs, NetworkFunction
 from isomer.runtime.networks.sam2 import MASK_SIDE, SIDE, SIDE_STEP, PointKind
+from isomer.system.hub_timeouts import limit_hub_timeouts
 
 NOTICE = (
     "SAM 2.1 (facebook/sam2.1-hiera-tiny), Copyright Meta Platforms, Inc. and affiliates, Apache License 2.0. "
@@ -317,6 +318,7 @@ def export_sam2(sam: Sam2VideoModel, folder: Path, images: Sequence[NDArray[np.u
 
 def load_published(model: str) -> Sam2VideoModel:
     """Return the SAM 2 of a name on the Hugging Face Hub or of a folder, for smaller images than the published ones."""
+    limit_hub_timeouts()
     config = resize_config(Sam2VideoConfig.from_pretrained(model))
     return Sam2VideoModel.from_pretrained(model, config=config, use_safetensors=True).eval()
 

@@ -1,4 +1,4 @@
-"""Download one file with the client of the Hugging Face Hub, and put its errors into one line."""
+"""Download one public file with the client of the Hugging Face Hub, and put its errors into one line."""
 
 import logging
 import ssl
@@ -14,6 +14,7 @@ from huggingface_hub.errors import HfHubHTTPError, OfflineModeIsEnabled
 
 from isomer.errors import reason
 from isomer.system.connections import InsecureConnectionError, create_tls_context, find_cause, refuse_downgrade
+from isomer.system.hub_timeouts import limit_hub_timeouts
 from isomer.system.progress import show_progress
 from isomer.system.steps import DOWNLOADING, advance
 from isomer.weights import HubFile
@@ -24,10 +25,8 @@ _SETTINGS = {
     "HF_HUB_DISABLE_XET": True,  # which has its own connections, certificates and reports
     "DOWNLOAD_CHUNK_SIZE": 2**16,  # bytes that are lost at most if the line drops
 }
-_TIMEOUTS = "HF_HUB_ETAG_TIMEOUT", "HF_HUB_DOWNLOAD_TIMEOUT"
-_MAX_TIMEOUT = 24 * 3600  # seconds; people set billions to mean "never", which overflows in HTTPX
 _PROXY_REMEDY = "check the proxy and its login in HTTPS_PROXY"
-_STATUS_REMEDIES = {401: "check HF_TOKEN, or set HF_HUB_DISABLE_IMPLICIT_TOKEN=1", 407: _PROXY_REMEDY}
+_STATUS_REMEDIES = {401: "use an HF_ENDPOINT that needs no token", 407: _PROXY_REMEDY}
 
 _lock = Lock()  # the client's settings are those of the whole process
 _log = logging.getLogger(__name__)
@@ -50,7 +49,9 @@ def download(file: HubFile) -> Path:
             get_session().head(url, timeout=constants.HF_HUB_ETAG_TIMEOUT, follow_redirects=False)
             _log.info("downloading %s from the Hugging Face Hub, once (%d MB)", file.repository, round(file.size / 1e6))
             progress: Any = _Progress
-            return Path(hf_hub_download(file.repository, file.name, revision=file.revision, tqdm_class=progress))
+            # The file is public, so the user's token stays at home.
+            path = hf_hub_download(file.repository, file.name, revision=file.revision, token=False, tqdm_class=progress)
+            return Path(path)
     except (httpx2.HTTPError, httpx2.InvalidURL, InsecureConnectionError, OSError, ValueError, ImportError) as error:
         raise DownloadError(_explain(error)) from None
 
@@ -66,11 +67,11 @@ def _configure_client() -> Iterator[None]:
         lambda: httpx2.Client(verify=create_tls_context(), event_hooks=hooks, follow_redirects=True, timeout=None)
     )
     logger = logging.getLogger("huggingface_hub")
-    timeouts = {name: min(getattr(constants, name), _MAX_TIMEOUT) for name in _TIMEOUTS}
+    limit_hub_timeouts()
     with ExitStack() as restore:
         restore.callback(logger.setLevel, logger.level)
         logger.setLevel(logging.CRITICAL)
-        for name, value in (_SETTINGS | timeouts).items():
+        for name, value in _SETTINGS.items():
             restore.callback(setattr, constants, name, getattr(constants, name))
             setattr(constants, name, value)
         yield
@@ -99,7 +100,7 @@ class _Progress:
 
 
 def _explain(error: Exception) -> str:
-    """Return `(PROBLEM); REMEDY`. The client's own messages are long, and may quote a password or the token."""
+    """Return `(PROBLEM); REMEDY`. The client's own messages are long, and may quote a password."""
     if isinstance(error, OfflineModeIsEnabled):
         return "(HF_HUB_OFFLINE is set); unset it"
     if isinstance(error, InsecureConnectionError):
@@ -117,4 +118,4 @@ def _explain(error: Exception) -> str:
             return f"({reason(find_cause(failure, OSError) or failure)}); check the network and try again"
     elif isinstance(error, OSError) and error.errno:
         return f"({constants.HF_HUB_CACHE}: {reason(error)}); set HF_HUB_CACHE to a folder that can be written"
-    return "(an invalid setting or answer); check HF_ENDPOINT and HF_TOKEN"
+    return "(an invalid setting or answer); check HF_ENDPOINT"
