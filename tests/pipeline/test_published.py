@@ -11,6 +11,8 @@ from published_data import HEIGHT, WIDTH, write_published_checkpoint, write_publ
 from stand_ins.limits import set_limits
 
 from isomer.cli.main import main
+from isomer.datasets.flow_images import list_annotated_frames, list_flow_images, pair_flow_images
+from isomer.errors import InputError
 
 torch = pytest.importorskip("torch")
 
@@ -153,3 +155,41 @@ def test_a_damaged_file_is_named_and_leaves_no_maps(file: str, checkpoint: Path,
     (line,) = capsys.readouterr().err.splitlines()
     assert Path(file).name in line
     assert not list(Path().glob("maps/**/*.png"))
+
+
+def pair_names(frames: str, masks: str, flows: str) -> list[tuple[str, str]]:
+    for folder, names in {"Frame": frames, "GT": masks, "Flow": flows}.items():
+        Path("clip", folder).mkdir(parents=True)
+        for name in names.split():
+            Image.new("RGB", (4, 4)).save(f"clip/{folder}/{name}.png")
+    pairs = pair_flow_images(list_annotated_frames(Path("clip/Frame")), list_flow_images(Path("clip/Frame")))
+    return [(frame.stem, flow.stem) for frame, flow in pairs]
+
+
+@pytest.mark.parametrize(
+    ("frames", "masks", "flows"),
+    [
+        ("8 9 10 11", "8 9 10 11", "8 9 10"),
+        ("08 09 10 11", "08 09 10 11", "flow_9 flow_10 flow_11"),
+        ("a1_0 a1_1 a1_2", "a1_0 a1_1 a1_2", "0_to_1 1_to_2"),
+        ("0 1 2 3 4 5", "0 2 5", "0 2 5"),
+        ("0 1 2 3 4 5", "0 2 5", "f1 f2 f3"),
+    ],
+)
+def test_each_frame_gets_its_own_flow_image(frames: str, masks: str, flows: str) -> None:
+    assert pair_names(frames, masks, flows) == list(zip(masks.split(), flows.split(), strict=False))
+
+
+@pytest.mark.parametrize(
+    ("masks", "flows", "problem"),
+    [
+        ("0 1 2 3", "0 2 3", "frame 1.png would get the flow image 2.png"),
+        ("0 1 2 3", "1 2 3", "frame 0.png would get the flow image 1.png"),
+        ("0 1 2 3", "f1 f2 f4", "frame 2.png would get the flow image f4.png"),
+        ("0 2 3", "f1 f2 f3", "frame 2.png would get the flow image f2.png"),
+        ("0 3", "0 1 2", "has 3 flow images for 2 masks"),
+    ],
+)
+def test_flow_images_that_do_not_pair_up_are_refused(masks: str, flows: str, problem: str) -> None:
+    with pytest.raises(InputError, match=problem):
+        pair_names("0 1 2 3", masks, flows)

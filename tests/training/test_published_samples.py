@@ -113,7 +113,7 @@ def test_missing_and_ignored_flow_images_are_named(root: Path) -> None:
         build_samples(load(root, "data.as_published=false"))
     assert len(caught) == 1
     (root / "TrainSet/YoutubeVOS/1b/Flow/flow_001.png").unlink()
-    with pytest.warns(UserWarning, match="has 2 flow images for 4 masks"):
+    with pytest.raises(InputError, match="has 2 flow images for 4 masks"):
         build_samples(load(root))
     shutil.rmtree(root / "TrainSet/YoutubeVOS/1b/Flow")
     with pytest.raises(InputError, match="has no folder Flow"):

@@ -60,7 +60,7 @@ def list_published_frames(video: VideoSequence) -> list[tuple[Path, Path]]:
             f"{frame_folder}: has no folder Flow with flow images beside it; use the authors' dataset, "
             "or data.as_published=false to estimate the flow"
         )
-    return pair_flow_images((frame for frame in video.frames if frame.stem in video.masks), flow_images)
+    return pair_flow_images([frame for frame in video.frames if frame.stem in video.masks], flow_images)
 
 
 @lru_cache(maxsize=2)
