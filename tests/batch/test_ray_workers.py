@@ -7,10 +7,11 @@ from types import SimpleNamespace
 
 import pytest
 from stand_ins.devices import pretend_cluster
+from stand_ins.packages import uninstall
 
 from isomer.batch import ray_workers
 from isomer.batch.options import Resources
-from isomer.errors import InputError
+from isomer.errors import InputError, MissingPackageError
 
 
 @pytest.mark.parametrize(
@@ -73,3 +74,10 @@ with start_workers(BatchOptions(device="cpu"), Resources(cpus=1, workers=1)):
     )
     assert process.stdout.split() == ["True", "64", "127.0.0.1"], process.stderr
     assert not (tmp_path / ".ray" / "auth_token").exists()
+
+
+def test_an_address_of_the_client_names_the_package_that_it_needs() -> None:
+    uninstall("grpc")
+    workers = ray_workers.start_workers(None, Resources(address="ray://127.0.0.1:10001"))
+    with pytest.raises(MissingPackageError, match=r"needs grpc; .*\[cluster\]"), workers:
+        pass

@@ -17,7 +17,7 @@ from typing import Any
 from isomer.batch.options import BatchOptions, Resources
 from isomer.batch.task_queue import TaskQueue
 from isomer.batch.worker import BatchWorker, Task
-from isomer.errors import ArgumentError, InputError
+from isomer.errors import ArgumentError, InputError, require
 from isomer.runtime.devices import Runtime, has_gpu_driver
 from isomer.runtime.machine import usable_cores
 
@@ -32,6 +32,8 @@ def start_workers(settings: BatchOptions, resources: Resources) -> Iterator[Call
     os.environ["RAY_USAGE_STATS_ENABLED"] = "0"
     if resources.address is None:
         _keep_ray_private()
+    elif resources.address.startswith("ray://"):
+        require(resources.address, "cluster", "grpc")
     import ray
 
     if resources.address is None:

@@ -1,6 +1,7 @@
 """Annotations as other tools write them."""
 
 import json
+import re
 import warnings
 import zipfile
 from itertools import islice, product
@@ -149,6 +150,40 @@ def test_label_studio_shapes_become_objects(tmp_path: Path) -> None:
     assert (frame.labels[10:30, 80:100] == 1).all()
     assert (frame.labels[:10, :20] == 2).all()
     assert (frame.labels == 1).sum() == pytest.approx(400 + np.pi * 100, rel=0.02)
+
+
+def test_a_task_of_label_studio_may_have_only_the_id_of_its_prediction(tmp_path: Path) -> None:
+    shapes = {"result": [region("rectanglelabels", x=0, y=0, width=10, height=10, rectanglelabels=["1"])]}
+    skipped = {"was_cancelled": True, "result": [], "prediction": {}}
+    annotations = [[shapes], [skipped], [], [skipped | {"prediction": shapes}]]
+    tasks = [{"data": {"image": f"{n}.png"}, "annotations": annotations[n], "predictions": [286]} for n in range(4)]
+    (tmp_path / "export.json").write_text(json.dumps(tasks))
+    with pytest.warns(UserWarning, match="only the IDs of the predictions for 1, 2, so these frames are empty"):
+        assert areas(tmp_path / "export.json") == [200, 0, 0, 200]
+    (tmp_path / "export.json").write_text(json.dumps(tasks[1:3]))
+    with pytest.raises(InputError, match="only the IDs of predictions"):
+        open_masks(tmp_path / "export.json")
+
+
+def test_objects_keep_their_ids_when_cvat_numbers_tracks_anew(tmp_path: Path) -> None:
+    """A track that is added in CVAT has the attribute's default, 0."""
+    (tmp_path / "masks").mkdir()
+    write_image(tmp_path / "masks" / "0.png", colored([(0, 0, 128), (128, 0, 0)]))  # objects 4 and 1
+    convert_masks(tmp_path / "masks", tmp_path / "cvat.xml")
+    track_ids = iter(range(2))
+    text = re.sub(r'<track id="\d+"', lambda _: f'<track id="{next(track_ids)}"', (tmp_path / "cvat.xml").read_text())
+    added = '<box frame="0" xtl="110" ytl="20" xbr="140" ybr="60"><attribute name="object_id">0</attribute></box>'
+    (tmp_path / "cvat.xml").write_text(text.replace("</annotations>", f'<track id="2">{added}</track></annotations>'))
+    (frame,) = open_masks(tmp_path / "cvat.xml")
+    assert frame.labels[40, [25, 75, 125]].tolist() == [4, 1, 2]
+
+
+def test_the_other_exports_of_cvat_keep_the_id_too(tmp_path: Path) -> None:
+    (tmp_path / "a.json").write_text(coco(["a.png"], segmentation=BOX, attributes={"track_id": 0, "object_id": 7.0}))
+    shape = '<box xtl="10" ytl="20" xbr="30" ybr="60"><attribute name="object_id">7</attribute></box>'
+    image = f'<image id="0" name="a.png" width="{WIDTH}" height="{HEIGHT}">{shape}</image>'
+    (tmp_path / "a.xml").write_text(f"<annotations>{image}</annotations>")
+    assert [frame.labels.max() for name in ("a.json", "a.xml") for frame in open_masks(tmp_path / name)] == [7, 7]
 
 
 def test_label_studio_export_reads_back_unchanged(tmp_path: Path) -> None:

@@ -11,11 +11,13 @@ from numpy.typing import NDArray
 
 from isomer.media.annotations.document import OBJECT_LABEL, AnnotationWriter, json_array
 from isomer.media.annotations.drawn_masks import (
+    ID_ATTRIBUTE,
     Annotations,
     Segmentation,
     assign_object_ids,
     common_size,
     frame_names,
+    parse_object_id,
     rectangle,
 )
 from isomer.media.annotations.polygons import mask_to_polygons
@@ -29,11 +31,13 @@ _OTHER_CATEGORY = max(CATEGORY_IDS.values()) + 1
 def read_coco(document: dict[str, Any]) -> Annotations:
     """Read COCO; frames are in the order of `images`.
 
-    `track_id` identifies an object over time. Without it, all annotations belong to object 1.
+    The attribute `ID_ATTRIBUTE` or else `track_id` identifies an object over time. Without both, all annotations belong
+    to one object.
     """
     images = document["images"]
     objects: dict[Any, list[tuple[int, Segmentation]]] = {image["id"]: [] for image in images}
-    object_ids = assign_object_ids(sorted(map(_track_id, document["annotations"])))
+    tracks = sorted(_track_id(annotation) for annotation in document["annotations"] if not _stated_id(annotation))
+    object_ids = assign_object_ids(tracks, taken=filter(None, map(_stated_id, document["annotations"])))
     ignored: Counter[str] = Counter()
     for annotation in document["annotations"]:
         attributes = annotation.get("attributes") or {}  # where CVAT stores the rotation of a box
@@ -42,10 +46,14 @@ def read_coco(document: dict[str, Any]) -> Annotations:
         if shape is None:
             ignored["annotations without segmentation and bbox"] += 1
         else:
-            shapes.append((object_ids[_track_id(annotation)], shape))
+            shapes.append((_stated_id(annotation) or object_ids[_track_id(annotation)], shape))
     size = common_size((int(image["width"]), int(image["height"])) for image in images)
     names = frame_names(image["file_name"] for image in images)
     return Annotations(size, names, [objects[image["id"]] for image in images], ignored)
+
+
+def _stated_id(annotation: dict[str, Any]) -> int:
+    return parse_object_id((annotation.get("attributes") or {}).get(ID_ATTRIBUTE))
 
 
 def _track_id(annotation: dict[str, Any]) -> int:

@@ -14,12 +14,14 @@ from numpy.typing import NDArray
 
 from isomer.media.annotations.document import AnnotationWriter
 from isomer.media.annotations.drawn_masks import (
+    ID_ATTRIBUTE,
     Annotations,
     Segmentation,
     assign_object_ids,
     common_size,
     ellipse,
     frame_names,
+    parse_object_id,
     rectangle,
 )
 from isomer.media.annotations.polygons import join_polygons, mask_to_polygons
@@ -29,12 +31,18 @@ from isomer.media.writing.frame_writer import as_text
 _MAX_FRAMES = 1 << 20  # frames that a small file may ask for
 _MAX_SHAPES = 1 << 24  # tracks times the frames in which they are visible
 _NOT_XML = re.compile("[\x00-\x1f\ufffe\uffff]")  # characters that XML 1.0 cannot hold, even escaped
+# A number from 0 to 255 in steps of 1, which is the same in a whole track. New tracks get 0, which stands for no ID.
+_ID_DECLARATION = (
+    f"<attribute><name>{ID_ATTRIBUTE}</name><mutable>False</mutable><input_type>number</input_type>"
+    "<default_value>0</default_value><values>0\n255\n1</values></attribute>"
+)
 
 
 def read_cvat(root: Element) -> Annotations:
     """Read "CVAT for video 1.1" of a task or a job, or "CVAT for images 1.1".
 
-    A shape stays until the next one of its track. Shapes of images, which have no tracks, belong to object 1.
+    A shape stays until the next one of its track. The attribute `ID_ATTRIBUTE` gives its object. Without it,
+    that is its track, and all shapes of images, which have no tracks, are one object.
     """
     if root.find("image") is not None:
         return _read_images(root)
@@ -44,8 +52,7 @@ def read_cvat(root: Element) -> Annotations:
         raise ValueError("no tracks and no images")
     shapes_of = {track: sorted(track, key=_frame_number) for track in tracks}
     numbers = _frame_numbers(root, [_frame_number(shape) for shapes in shapes_of.values() for shape in shapes])
-    track_ids = _read_track_ids(shapes_of, numbers)
-    object_ids = assign_object_ids(sorted(track_ids.values()))
+    object_ids = _identify_tracks(shapes_of, numbers)
     spans: list[tuple[slice, tuple[int, Segmentation]]] = []
     ignored: Counter[str] = Counter()
     for track, shapes in shapes_of.items():
@@ -57,7 +64,7 @@ def read_cvat(root: Element) -> Annotations:
             if segmentation is None:
                 ignored[shape.tag] += 1
                 continue
-            spans.append((slice(start, end), (object_ids[track_ids[track]], segmentation)))
+            spans.append((slice(start, end), (object_ids[track], segmentation)))
     if sum(span.stop - span.start for span, _ in spans) > _MAX_SHAPES:
         raise ValueError(f"more than {_MAX_SHAPES} tracks times frames")
     objects: list[list[tuple[int, Segmentation]]] = [[] for _ in numbers]
@@ -65,6 +72,19 @@ def read_cvat(root: Element) -> Annotations:
         for frame_objects in objects[span]:
             frame_objects.append(obj)
     return Annotations(size, [f"{number:05d}" for number in numbers], objects, ignored)
+
+
+def _identify_tracks(shapes_of: dict[Element, list[Element]], numbers: range) -> dict[Element, int]:
+    """Return the object ID of each track."""
+    stated = {track: object_id for track in shapes_of if (object_id := _read_object_id(track))}
+    track_ids = _read_track_ids({track: shapes for track, shapes in shapes_of.items() if track not in stated}, numbers)
+    object_ids = assign_object_ids(sorted(track_ids.values()), taken=stated.values())
+    return stated | {track: object_ids[track_id] for track, track_id in track_ids.items()}
+
+
+def _read_object_id(element: Element) -> int:
+    """Return the ID that a shape or the first shape of a track states; 0 if there is none."""
+    return parse_object_id(element.findtext(f".//attribute[@name='{ID_ATTRIBUTE}']"))
 
 
 def _read_track_ids(shapes_of: dict[Element, list[Element]], numbers: range) -> dict[Element, int]:
@@ -87,9 +107,11 @@ def _read_images(root: Element) -> Annotations:
     size = common_size((int(image.attrib["width"]), int(image.attrib["height"])) for image in images)
     objects: list[list[tuple[int, Segmentation]]] = []
     ignored: Counter[str] = Counter()
+    stated = {shape: _read_object_id(shape) for image in images for shape in image}
+    other_id = assign_object_ids([1], taken=filter(None, stated.values()))[1]
     for image in images:
         shapes = {shape: _read_shape(shape, size) for shape in image if shape.tag != "tag"}
-        objects.append([(1, segmentation) for segmentation in shapes.values() if segmentation is not None])
+        objects.append([(stated[shape] or other_id, area) for shape, area in shapes.items() if area is not None])
         ignored.update(shape.tag for shape, segmentation in shapes.items() if segmentation is None)
     return Annotations(size, frame_names(image.attrib["name"] for image in images), objects, ignored)
 
@@ -178,7 +200,7 @@ class CVATWriter(AnnotationWriter):
         name = html.escape(_NOT_XML.sub("?", as_text(self._source.path.name)), quote=False)
         yield f"<name>{name}</name>\n<size>{self._frame_count}</size>\n"
         yield f"<mode>interpolation</mode>\n{self._frame_range()}"
-        label = "<label><name>{}</name><type>polygon</type><attributes></attributes></label>"
+        label = f"<label><name>{{}}</name><type>polygon</type><attributes>{_ID_DECLARATION}</attributes></label>"
         yield f"<labels>{''.join(label.format(html.escape(text)) for text in self._list_labels())}</labels>\n"
         yield f"<original_size><width>{width}</width><height>{height}</height></original_size>\n</task>\n</meta>\n"
         for object_id in sorted(self._object_ids):
@@ -189,7 +211,8 @@ class CVATWriter(AnnotationWriter):
                 if shown := entries or before:
                     yield (
                         f'<polygon frame="{record["index"]}" keyframe="1" outside="{int(not entries)}" occluded="0" '
-                        f'points="{shown["points"]}" z_order="0"></polygon>\n'
+                        f'points="{shown["points"]}" z_order="0">'
+                        f'<attribute name="{ID_ATTRIBUTE}">{object_id}</attribute></polygon>\n'
                     )
                 before = entries
             yield "</track>\n"

@@ -24,6 +24,8 @@ _INVALID_CHARACTERS = re.compile("[\0-\x1f\x7f-\x9f\ud800-\udfff]")  # control c
 _UPLOAD_PREFIX = re.compile("[0-9a-f]{8}-(?=.)")
 """Random digits that Label Studio puts before the name of every uploaded image."""
 
+ID_ATTRIBUTE = "object_id"
+"""Attribute of a shape that holds its object ID. CVAT keeps attributes, whereas it numbers tracks anew."""
 
 Segmentation = Any
 """Shape of an object as COCO has it: polygons [[x, y, x, y, ...], ...] or run lengths (`RLE`)."""
@@ -39,6 +41,7 @@ class Annotations:
     objects: Sequence[Sequence[tuple[int, Segmentation]]]
     # number of shapes without an area, such as points, by their type
     ignored: Counter[str] = field(default_factory=Counter)
+    absent: Sequence[str] = ()  # names of the frames whose shapes the file only refers to
 
     def check(self) -> None:
         """Raise ValueError if the frames cannot be drawn."""
@@ -50,10 +53,14 @@ class Annotations:
             raise ValueError(f"only {self._list_ignored()}, which have no area")
 
     def warn_ignored(self, path: Path) -> None:
-        """Warn if the file has shapes without an area."""
+        """Warn if the file has shapes without an area, or lacks those of some frames."""
         if self.ignored:
             message = f"{path}: ignores {self._list_ignored()}, which have no area; draw them as polygons"
             warnings.warn(message, stacklevel=2)
+        if self.absent:
+            names = ", ".join(self.absent[:5]) + (", ..." if len(self.absent) > 5 else "")
+            problem = f"has only the IDs of the predictions for {names}, so these frames are empty"
+            warnings.warn(f"{path}: {problem}; submit their tasks, and export it again", stacklevel=2)
 
     def _list_ignored(self) -> str:
         return ", ".join(f"{count} {brief(kind)}" for kind, count in self.ignored.items())
@@ -120,14 +127,23 @@ def _rotate(x: NDArray[np.float64], y: NDArray[np.float64], degrees: float, pivo
     return [float(value) for value in np.stack((x, y), axis=1).ravel()]
 
 
-def assign_object_ids[Track: (int, str)](tracks: Iterable[Track]) -> dict[Track, int]:
-    """Map track IDs or labels to object IDs: the same numbers if all are 1 to 255, else numbers in their order."""
-    distinct = list(dict.fromkeys(tracks))
-    if len(distinct) > 255:
-        raise ValueError(f"it holds {len(distinct)} objects, more than 255")
-    if all(str(track).isdecimal() and 1 <= int(track) <= 255 for track in distinct):
+def assign_object_ids[Track: (int, str)](tracks: Iterable[Track], taken: Iterable[int] = ()) -> dict[Track, int]:
+    """Map track IDs or labels to object IDs: the same numbers if all are 1 to 255, else numbers in their order.
+
+    If other shapes state their IDs, these are `taken`, and the tracks get the free ones.
+    """
+    distinct, taken = list(dict.fromkeys(tracks)), set(taken)
+    if len(distinct) + len(taken) > 255:
+        raise ValueError(f"it holds {len(distinct) + len(taken)} objects, more than 255")
+    if not taken and all(str(track).isdecimal() and 1 <= int(track) <= 255 for track in distinct):
         return {track: int(track) for track in distinct}
-    return {track: object_id for object_id, track in enumerate(distinct, start=1)}
+    return dict(zip(distinct, sorted(set(range(1, 256)) - taken), strict=False))
+
+
+def parse_object_id(value: object) -> int:
+    """Return the ID in the attribute `ID_ATTRIBUTE`, such as 3 for "3.0"; 0 if it holds none, as in a new shape."""
+    number = str(value).strip().removesuffix(".0")
+    return int(number) if re.fullmatch("[0-9]{1,3}", number) and int(number) <= 255 else 0
 
 
 def frame_names(image_names: Iterable[str]) -> list[str]:

@@ -37,11 +37,15 @@ def read_label_studio(tasks: Sequence[dict[str, Any]], max_pixels: int) -> Annot
     sizes: set[tuple[int, int]] = set()
     ignored: Counter[str] = Counter()
     shapes: list[list[tuple[str, Segmentation]]] = []
+    absent: list[int] = []
     for task in tasks:
         images.append(_image_name(task.get("data", task)))
         shapes.append([])
         labels: dict[str, str] = {}  # by region: a label may have a result of its own
         regions = _regions(task)
+        if regions is None:
+            absent.append(len(images) - 1)
+            continue
         for region in regions:
             labels.update({str(region.get("id")): label for label in _labels(region["value"])})
         for region in regions:
@@ -57,15 +61,22 @@ def read_label_studio(tasks: Sequence[dict[str, Any]], max_pixels: int) -> Annot
             shapes[-1].append((label, segmentation))
     if ignored and not sizes:
         raise ValueError(f"only {', '.join(ignored)}, which cannot be read as masks")
+    if absent and not sizes:
+        raise ValueError("only the IDs of predictions, and no submitted task")
     object_ids = assign_object_ids(label for frame in shapes for label, _ in frame)
     objects = [[(object_ids[label], segmentation) for label, segmentation in frame] for frame in shapes]
-    return Annotations(common_size(sizes), frame_names(images), objects, ignored)
+    names = frame_names(images)
+    return Annotations(common_size(sizes), names, objects, ignored, [names[position] for position in absent])
 
 
-def _regions(task: dict[str, Any]) -> list[dict[str, Any]]:
-    annotations = [annotation for annotation in task.get("annotations", ()) if not annotation.get("was_cancelled")]
+def _regions(task: dict[str, Any]) -> list[dict[str, Any]] | None:
+    """Return the regions of a task; None if it has only a prediction, of which exports hold no more than the ID."""
     if "data" in task:
-        return next((entry["result"] for entry in (*annotations, *task.get("predictions", ()))), [])
+        annotations, predictions = task.get("annotations", ()), task.get("predictions", ())
+        submitted = [annotation for annotation in annotations if not annotation.get("was_cancelled")]
+        copies = [annotation.get("prediction") for annotation in annotations]  # what a skipped task has shown
+        entries = (entry for entry in (*submitted, *predictions, *copies) if isinstance(entry, dict) and entry)
+        return next((entry["result"] for entry in entries), None if predictions else [])
     # The short form has the regions in an entry with the name of the labels, each without `value`.
     lists = (value for value in task.values() if isinstance(value, list) and value and isinstance(value[0], dict))
     return [{**region, "value": region} for value in lists for region in value if "original_width" in region]
