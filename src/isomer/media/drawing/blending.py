@@ -15,7 +15,6 @@ from numpy.typing import NDArray
 from isomer.masks import find_window
 from isomer.media.drawing.background import Background, ColorBackground, ImageBackground, VideoBackground
 from isomer.media.drawing.foreground import Layer
-from isomer.media.drawing.layers import blend
 from isomer.media.drawing.untouched import crop_layer
 from isomer.media.frame import Frame
 from isomer.media.images.color import ColorSpace, light_curve
@@ -141,17 +140,21 @@ def _wrap_light(image: Layer, alpha: NDArray[np.uint8], background: Layer, weigh
     if not cv2.hasNonZero(alpha):
         return image
     cell = max(1, min(alpha.shape) // _WRAP_SIDE)
-    rows, columns = find_window(alpha, 4 * cell)
+    window = find_window(alpha, 4 * cell)
     if len(image) > 1:  # the same part of luma as of chroma
-        rows, columns = (slice(2 * side.start, 2 * side.stop) for side in halve_window((rows, columns)))
-    height, width = alpha[rows, columns].shape
+        rows, columns = (slice(2 * side.start, 2 * side.stop) for side in halve_window(window))
+        window = rows, columns
+    height, width = alpha[window].shape
     size = max(1, width // cell), max(1, height // cell)
 
-    def soften(plane: NDArray[Any]) -> NDArray[Any]:
-        return cv2.resize(cv2.GaussianBlur(downscale(plane, size), (0, 0), _WRAP_CELLS), plane.shape[1::-1])
+    def soften(plane: NDArray[Any]) -> cv2.typing.MatLike:
+        return cv2.GaussianBlur(downscale(plane, size), (0, 0), _WRAP_CELLS)
 
-    rim = cv2.convertScaleAbs(soften(~alpha[rows, columns]), alpha=2 * weight)  # the blur is a half on the outline
-    parts, glow = crop_layer(image, (rows, columns)), list(map(soften, crop_layer(background, (rows, columns))))
-    for part, wrapped in zip(parts, blend(parts, glow, np.asarray(rim, np.uint8)), strict=True):
-        part[:] = wrapped
+    rim = cv2.convertScaleAbs(soften(~alpha[window]), alpha=2 * weight)  # the blur is a half on the outline
+    rim = cv2.merge([rim] * 3) if len(image) == 1 else rim
+    depth = cv2.CV_8U if image[0].dtype == np.uint8 else cv2.CV_16U
+    for part, behind in zip(crop_layer(image, window), crop_layer(background, window), strict=True):
+        glow = cv2.multiply(soften(behind), rim, scale=1 / 255, dtype=depth)
+        dimmed = cv2.multiply(part, cv2.resize(cv2.bitwise_not(rim), part.shape[1::-1]), scale=1 / 255, dtype=depth)
+        part[:] = cv2.add(dimmed, cv2.resize(glow, part.shape[1::-1]))
     return image
