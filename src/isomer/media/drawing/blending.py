@@ -15,6 +15,7 @@ from numpy.typing import NDArray
 from isomer.masks import find_window
 from isomer.media.drawing.background import Background, ColorBackground, ImageBackground, VideoBackground
 from isomer.media.drawing.foreground import Layer
+from isomer.media.drawing.spill import remove_spill
 from isomer.media.drawing.untouched import crop_layer
 from isomer.media.frame import Frame
 from isomer.media.images.color import ColorSpace, light_curve
@@ -27,6 +28,7 @@ _SAMPLE_SIZE = 96, 96  # of the images in which light is measured
 _SAMPLE_TIMES = 0, 0.5, 1  # seconds at which a background is measured; a video may begin with a fade
 _GAMMA = 2.4  # light is this power of the values of SDR
 _MIN_CONTRAST = 25  # levels of luma below which a frame tells nothing of its light, as at the start of a fade
+_MARGIN = 16  # pixels around the object that are graded too, because the colors of its edges are estimated from them
 _WRAP_SIDE = 135  # cells along the frame's shorter side, in which the wrapped light is computed
 _WRAP_CELLS = 1.2  # how far it reaches into the object, as the standard deviation of a Gaussian
 _WRAP = 0.45  # its weight on a straight outline, at full strength
@@ -104,7 +106,20 @@ class Blending:
     ) -> Layer:
         """Return the image of a frame in the light of a background, which has planes of the same kind."""
         grade = self._grades[max((start for start in self._grades if start <= index), default=min(self._grades))]
-        return _wrap_light(_apply_grade(image, grade, color_space), alpha, background, self._strength * _WRAP)
+        if not cv2.hasNonZero(alpha):
+            return image
+        cell = max(1, min(alpha.shape) // _WRAP_SIDE)
+        window = find_window(alpha, _MARGIN + 4 * cell)
+        if len(image) > 1:  # the same part of luma as of chroma
+            rows, columns = (slice(2 * side.start, 2 * side.stop) for side in halve_window(window))
+            window = rows, columns
+        result = [plane.copy() for plane in remove_spill(image, alpha)]  # afterward, a screen would not be even
+        parts = crop_layer(result, window)
+        graded = _apply_grade(parts, grade, color_space)
+        wrapped = _wrap_light(graded, alpha[window], crop_layer(background, window), cell, self._strength * _WRAP)
+        for part, plane in zip(parts, wrapped, strict=True):
+            part[:] = plane
+        return result
 
 
 def _apply_grade(image: Layer, grade: Light, color_space: ColorSpace) -> Layer:
@@ -135,26 +150,18 @@ def _amplify(levels: NDArray[Any], gain: NDArray[Any]) -> NDArray[Any]:
     return np.asarray(levels * np.minimum(gain, 1 + (gain - 1) * np.maximum(1 - levels**2, 0)))
 
 
-def _wrap_light(image: Layer, alpha: NDArray[np.uint8], background: Layer, weight: float) -> Layer:
-    """Mix the blurred background into the rim of the object; this writes into the image."""
-    if not cv2.hasNonZero(alpha):
-        return image
-    cell = max(1, min(alpha.shape) // _WRAP_SIDE)
-    window = find_window(alpha, 4 * cell)
-    if len(image) > 1:  # the same part of luma as of chroma
-        rows, columns = (slice(2 * side.start, 2 * side.stop) for side in halve_window(window))
-        window = rows, columns
-    height, width = alpha[window].shape
-    size = max(1, width // cell), max(1, height // cell)
+def _wrap_light(image: Layer, alpha: NDArray[np.uint8], background: Layer, cell: int, weight: float) -> Layer:
+    """Return an image with the blurred background mixed into the rim of its object; `cell` is in pixels."""
+    size = max(1, alpha.shape[1] // cell), max(1, alpha.shape[0] // cell)
 
     def soften(plane: NDArray[Any]) -> cv2.typing.MatLike:
         return cv2.GaussianBlur(downscale(plane, size), (0, 0), _WRAP_CELLS)
 
-    rim = cv2.convertScaleAbs(soften(~alpha[window]), alpha=2 * weight)  # the blur is a half on the outline
+    rim = cv2.convertScaleAbs(soften(~alpha), alpha=2 * weight)  # the blur is a half on the outline
     rim = cv2.merge([rim] * 3) if len(image) == 1 else rim
-    depth = cv2.CV_8U if image[0].dtype == np.uint8 else cv2.CV_16U
-    for part, behind in zip(crop_layer(image, window), crop_layer(background, window), strict=True):
+    depth, wrapped = cv2.CV_8U if image[0].dtype == np.uint8 else cv2.CV_16U, []
+    for plane, behind in zip(image, background, strict=True):
         glow = cv2.multiply(soften(behind), rim, scale=1 / 255, dtype=depth)
-        dimmed = cv2.multiply(part, cv2.resize(cv2.bitwise_not(rim), part.shape[1::-1]), scale=1 / 255, dtype=depth)
-        part[:] = cv2.add(dimmed, cv2.resize(glow, part.shape[1::-1]))
-    return image
+        dimmed = cv2.multiply(plane, cv2.resize(cv2.bitwise_not(rim), plane.shape[1::-1]), scale=1 / 255, dtype=depth)
+        wrapped.append(cv2.add(dimmed, cv2.resize(glow, plane.shape[1::-1])))
+    return wrapped
