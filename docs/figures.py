@@ -173,12 +173,10 @@ def _reduce_for_gif(frames: Iterable[Frame], colors: int, method: Image.Quantize
 def draw_tutorial(model: str) -> None:
     """Show a frame after each step of the tutorial."""
     with tempfile.TemporaryDirectory() as folder:
-        project, sheet, sunset = (Path(folder, name) for name in ("car.isomer.json", "sheet.png", "sunset.png"))
+        project, sheet = Path(folder, "car.isomer.json"), Path(folder, "sheet.png")
         find_objects(_CLIP, VideoOptions(model=model), project, sheet=sheet)
         _save("tutorial_objects.jpg", read_image(sheet))
-        write_image(sunset, _draw_sunset(*open_frames(_CLIP).size))
         steps: dict[str, dict[str, Any]] = {
-            "background": {"background": sunset, "object_size": 140},
             "title": {"title": "ROAD TRIP", "title_size": 27, "title_place": "0.5,0.6"},
             "sticker": {"sticker_side": 512, "background": "transparent"},
             "hidden": {"invert": True, "background": "pixelate"},
@@ -189,6 +187,28 @@ def draw_tutorial(model: str) -> None:
             _save(f"tutorial_{name}.jpg", image if name == "sticker" else _resized(image, _LARGE))
         [overlay] = segment_video(project, Path(folder, "overlay.mp4")).outputs
         _save("tutorial_overlay.jpg", _resized(next(islice(open_frames(overlay), _INDEX, None)).image, _LARGE))
+
+
+def draw_background(model: str) -> None:
+    """Show the car before a town at sunset: as it is, and blended in."""
+    with tempfile.TemporaryDirectory() as folder:
+        town, images = Path(folder, "town.png"), []
+        write_image(town, _add_town(_draw_sunset(*open_frames(_CLIP).size)))
+        options: dict[str, Any] = {"model": model, "formats": ["composites"], "start": _INDEX, "end": _INDEX + 4}
+        for look in dict[str, Any](), {"defocus": 6, "blend": 80}:
+            summary = segment_video(_CLIP, Path(folder, "car"), background=town, object_size=140, **options, **look)
+            images.append(_resized(read_image(min(summary.outputs[0].glob("*.png"))), _LARGE))
+    _save("tutorial_background.jpg", np.hstack(images))
+
+
+def _add_town(image: _Image) -> _Image:
+    rng, horizon = np.random.default_rng(0), len(image) * 2 // 3
+    for left in range(0, image.shape[1] * 5 // 8, 36):
+        top = horizon - int(rng.integers(40, 170))
+        image[top:horizon, left : left + 32] = 70, 45, 75
+        for x, y in rng.integers((left + 3, top + 4), (left + 27, horizon - 6), (3, 2)):
+            image[y : y + 4, x : x + 3] = 255, 235, 170  # a lit window
+    return image
 
 
 def draw_correction(model: str) -> None:
@@ -385,6 +405,7 @@ def main() -> None:
     draw_before_and_after(arguments.model)
     draw_outputs(arguments.model)
     draw_tutorial(arguments.model)
+    draw_background(arguments.model)
     draw_correction(arguments.model)
     draw_objects(arguments.model)
     draw_edges(arguments.model)
