@@ -54,6 +54,8 @@ class Hub(BaseHTTPRequestHandler):
         elif self.server.content and re.fullmatch(f"/maker/tiny/resolve/.*/{self.server.file_name}", self.path):
             facts = {"X-Repo-Commit": FILE.revision, "X-Linked-Etag": FILE.sha256, "X-Linked-Size": FILE.size}
             self.send_head(302, Location=f"{self.server.storage}/file", **facts)
+        elif self.server.content:
+            self.send_head(404, **{"X-Error-Code": "EntryNotFound"})
         else:
             self.send_head(403)
 
