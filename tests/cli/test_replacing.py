@@ -59,9 +59,10 @@ def retouch(path: Path) -> None:
         image.save(path, pnginfo=text, compress_level=1)
 
 
-def write_video(path: str, codec: str = "libx264", **container_options: str) -> None:
+def write_video(path: str, codec: str = "libx264", encoder: str = "", **container_options: str) -> None:
     with av.open(path, "w", container_options=container_options) as container:
         stream = container.add_stream(codec, rate=24)
+        stream.metadata.update({"encoder": encoder} if encoder else {})
         stream.cctx.width, stream.cctx.height = 64, 64
         for frame, _ in render_boxes(BOXES, 3):
             container.mux(stream.encode(av.VideoFrame.from_ndarray(frame.image, "rgb24")))
@@ -192,12 +193,16 @@ def test_valid_files_of_other_programs_stay() -> None:
     write_video("clip_overlay.mp4")
     write_video("clip_mask.mp4", fflags="+bitexact")
     write_video("clip_cutout.webm", "libvpx-vp9")
+    write_video("clip_composite_hevc.mp4", "libx265", fflags="+bitexact")
+    write_video("clip_matte.mp4", "mpeg4", fflags="+bitexact")
+    write_video("exact.webm", "libvpx-vp9", "Lavc libvpx-vp9", fflags="+bitexact")  # as by ffmpeg -bitexact
+    assert run(f"{CONVERT} --format cutout -o exact.webm") == 2
     for name in ("clip_preview.gif", "clip_preview.webp"):
         Image.new("RGB", (8, 8)).save(name)
     assert run(f"{CONVERT} --format coco") == 0
     coco = Path("clip_coco.json")
     coco.write_text(json.dumps(json.loads(coco.read_text())))  # as an annotation tool saves it
-    for name in ("overlay", "mask", "cutout", "gif", "webp", "coco"):
+    for name in ("overlay", "mask", "matte", "hevc", "cutout", "gif", "webp", "coco"):
         assert run(f"{CONVERT} --format {name}") == 2
 
 

@@ -131,12 +131,21 @@ def _has_own_compression(path: Path) -> bool:
 def _is_own_video(path: Path) -> bool:
     """Cameras and editors state a date or their version. Isomer states neither, so that a run repeats its bytes."""
     with open_container(path, VideoOptions.max_pixels) as container:
-        tags = {key.lower(): value for key, value in container.metadata.items()}
-        if "creation_time" in tags or tags.get("encoder", "Lavf") != "Lavf":
-            return False
         stream = select_video_stream(container, path)
-        # Messengers strip these tags from H.264, but x264 lists its settings in the first frame.
-        return stream.cctx.name != "h264" or b" mbtree=0" in bytes(next(container.demux(stream)))
+        tags, stream_tags = (
+            {key.lower(): value for key, value in each.metadata.items()} for each in (container, stream)
+        )
+        if "creation_time" in tags or "encoder" in stream_tags:
+            return False
+        is_ffmpeg_mp4 = tags.get("minor_version") == "512" and "encoder" not in tags
+        if not (is_ffmpeg_mp4 or tags.get("encoder") == "Lavf"):
+            return False
+        # Messengers strip those tags, but x264 and x265 list their settings in the stream.
+        if stream.cctx.name == "h264":
+            return b" mbtree=0" in bytes(next(container.demux(stream)))
+        if stream.cctx.name == "hevc":
+            return b" numa-pools=4 " in (stream.cctx.extradata or b"")
+        return stream.cctx.name in ("prores", "vp9")
 
 
 def check_outputs(*paths: Path) -> None:
