@@ -42,6 +42,17 @@ class TestHuggingFace:
     def _needs_the_extra(self) -> None:
         pytest.importorskip("huggingface_hub", reason="needs the extra hub")
 
+    def test_other_weights_are_replaced_only_on_request(self, network: Isomer, tmp_path: Path) -> None:
+        from isomer.model.hub import HubIsomer
+
+        for name in "model.safetensors", "config.json":
+            (tmp_path / name).write_text("mine")
+        with pytest.raises(InputError, match="overwrite=True"):
+            HubIsomer.from_network(network).save_pretrained(tmp_path)
+        assert [path.read_text() for path in tmp_path.iterdir()] == ["mine", "mine"]
+        HubIsomer.from_network(network).save_pretrained(tmp_path, overwrite=True)
+        assert_equal(load_checkpoint(tmp_path / "model.safetensors"), network)
+
     def test_saved_network_loads(self, network: Isomer, tmp_path: Path) -> None:
         from isomer.model.hub import HubIsomer
 

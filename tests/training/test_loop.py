@@ -318,6 +318,14 @@ def test_output_folder_is_locked(config_file: Path, tmp_path: Path, capsys: pyte
     assert not (tmp_path / "run" / ".isomer-lock").exists()
 
 
+def test_weights_of_another_origin_are_not_replaced(config_file: Path) -> None:
+    config = load_config(config_file, ["data.root=nowhere"])
+    config.output.mkdir(exist_ok=True)
+    (config.output / "best.safetensors").write_text("mine")
+    with pytest.raises(InputError, match=r"best\.safetensors: exists"):
+        train(config)
+
+
 def test_invalid_output_is_refused_before_data_are_read(config_file: Path, tmp_path: Path) -> None:
     (tmp_path / "file").touch()
     config = load_config(config_file, [f"output={tmp_path / 'file/run'}", "data.root=nowhere"])

@@ -18,6 +18,7 @@ from huggingface_hub import (  # noqa: E402 (after the check that it is installe
 from isomer.model.card import create_card  # noqa: E402
 from isomer.model.checkpoint import load_checkpoint, save_model  # noqa: E402
 from isomer.model.network import Isomer  # noqa: E402
+from isomer.system.replacing import allow_overwriting, check_replaceable  # noqa: E402
 
 
 class HubIsomer(
@@ -55,6 +56,12 @@ class HubIsomer(
         )
         card = create_card("Isomer", self.config, self.metadata, constants.SAFETENSORS_SINGLE_FILE)
         return ModelCard(f"---\n{data.to_yaml()}\n---\n\n{card}")
+
+    def save_pretrained(self, save_directory: str | Path, *, overwrite: bool = False, **options: Any) -> str | None:
+        """Write the files of a repository to a folder; with `overwrite`, also in place of somebody else's weights."""
+        with allow_overwriting(overwrite):
+            check_replaceable(Path(save_directory, constants.SAFETENSORS_SINGLE_FILE))  # before config.json is removed
+            return super().save_pretrained(save_directory, **options)
 
     def _save_pretrained(self, save_directory: Path) -> None:
         save_model(self, save_directory / constants.SAFETENSORS_SINGLE_FILE)

@@ -288,7 +288,9 @@ class FileTransaction:
         for hidden, path, _ in self._files:
             yield hidden, path
         for folder, path in self._folders:
-            for hidden in sorted(folder.iterdir()):
+            with report_write_errors(path):
+                files = sorted(folder.iterdir())
+            for hidden in files:
                 yield hidden, path / hidden.name
 
     @contextmanager
