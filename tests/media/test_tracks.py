@@ -1,8 +1,10 @@
 """Channels, languages, subtitles, chapters and the marks of 360-degree and stereo video in written videos."""
 
+import os
 import struct
 import warnings
 from collections.abc import Sequence
+from concurrent.futures import ThreadPoolExecutor
 from fractions import Fraction
 from pathlib import Path
 
@@ -157,6 +159,28 @@ def test_subtitles_and_chapters_are_kept_and_cut_to_an_excerpt(tmp_path: Path, s
     excerpt = write(first.rename(first.with_stem("first")), suffix, "0.5s", 10, audio=False)
     assert read_cues(excerpt) == [(0, 200, "Anna speaks"), (400, 600, "Grüße")]
     assert read_chapters(excerpt) == [(0, 100, "Anna's flat"), (100, 600, "Straße")]
+
+
+@pytest.mark.parametrize("suffix", [".mp4", ".mkv"])
+def test_a_first_chapter_keeps_a_late_start(tmp_path: Path, suffix: str) -> None:
+    video = write_source(tmp_path / "clip.mkv", chapters=CHAPTERS[1:])
+    assert read_chapters(write(video, suffix))[-2:] == CHAPTERS[1:]
+
+
+@pytest.mark.skipif(not hasattr(os, "mkfifo"), reason="Windows has no named pipes in folders")
+@pytest.mark.parametrize("suffix", [".mkv", ".mov"])
+def test_a_pipe_gets_chapters_and_in_matroska_subtitles(tmp_path: Path, suffix: str) -> None:
+    video, pipe = write_source(tmp_path / "clip.mkv", cues=CUES[1:], chapters=CHAPTERS), tmp_path / f"out{suffix}"
+    os.mkfifo(pipe)
+    with ThreadPoolExecutor() as pool, warnings.catch_warnings(record=True, action="always") as caught:
+        received = pool.submit(pipe.read_bytes)
+        write(video, suffix)
+    (file := tmp_path / f"received{suffix}").write_bytes(received.result())
+    assert read_chapters(file) == CHAPTERS
+    if suffix == ".mkv":
+        assert (read_cues(file), caught) == (CUES[1:], [])
+    else:
+        assert "a .mov in a pipe cannot hold its subtitles" in str(caught[0].message)
 
 
 def test_subtitles_that_overlap_are_shown_together_in_mp4(tmp_path: Path) -> None:

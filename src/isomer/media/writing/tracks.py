@@ -11,7 +11,7 @@ from av.stream import Stream
 from av.subtitles.stream import SubtitleStream
 
 from isomer.media.reading.demux import fraction
-from isomer.media.reading.tracks import Track, Tracks
+from isomer.media.reading.tracks import Chapter, Track, Tracks
 from isomer.media.writing.audio import AudioWriter, add_audio
 from isomer.media.writing.subtitles import SubtitleWriter, add_subtitles
 
@@ -78,6 +78,9 @@ class TrackWriter:
             stream = source.streams[audio.index]
             assert isinstance(stream, AudioStream)
             self._add_writer(audio, add_audio(container, suffix, stream, audio, tracks, is_piped=self._is_piped))
+        if tracks.subtitles and self._is_piped and suffix in (".mp4", ".mov"):  # FFmpeg can crash on such fragments
+            tracks.warn_once(f"a {suffix} in a pipe cannot hold its subtitles; write a file or a .mkv to keep them")
+            return
         for track in tracks.subtitles:
             stream = source.streams[track.index]
             assert isinstance(stream, SubtitleStream)
@@ -95,22 +98,23 @@ class TrackWriter:
 
     def _set_chapters(self, end: float) -> None:
         """Give the video those chapters that reach into it, given its end in seconds."""
-        spans = (
-            (round(max(chapter.start, 0) / _MILLISECOND), round(min(chapter.end, end) / _MILLISECOND), chapter.title)
-            for chapter in sorted(self._tracks.chapters, key=lambda chapter: chapter.start)
-            if chapter.start < end
-        )
+        chapters = [
+            Chapter(round(max(first, 0), 3), round(min(last, end), 3), title)
+            for first, last, title in sorted(self._tracks.chapters, key=lambda chapter: chapter.start)
+            if round(first, 3) < round(end, 3) and round(last, 3) > 0 and first <= last
+        ]
+        if chapters and chapters[0].start > 0 and self._suffix in (".mp4", ".mov"):  # which move the first one to 0
+            chapters.insert(0, Chapter(0, chapters[0].start, None))
         self._container.set_chapters(
             [
                 {
                     "id": number,
-                    "start": first,
-                    "end": last,
+                    "start": round(chapter.start / _MILLISECOND),
+                    "end": round(chapter.end / _MILLISECOND),
                     "time_base": _MILLISECOND,
-                    "metadata": {"title": title or ""},
+                    "metadata": {"title": chapter.title or ""},
                 }
-                for number, (first, last, title) in enumerate(spans, start=1)
-                if 0 < last >= first
+                for number, chapter in enumerate(chapters, start=1)
             ]
         )
 
