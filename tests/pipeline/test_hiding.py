@@ -119,7 +119,7 @@ def test_a_project_is_searched_and_stays_as_it_is(options, visible):
 
 
 @pytest.mark.heavy
-def test_corrections_count_beside_the_search_but_uncover_no_person():
+def test_corrections_count_beside_the_search_but_uncover_nothing():
     poster = MovingBox(CYAN, (50, 60), lambda n: (230, 120))
     scene = film([*BOXES, poster])
     assert run("objects clip -o clip.isomer.json") == 0
@@ -127,7 +127,7 @@ def test_corrections_count_beside_the_search_but_uncover_no_person():
         assert run(f"correct clip.isomer.json {correction}") == 0
     assert run("clip.isomer.json --keep all --format masks -o masks") == 0
     is_added = (read_image(Path("masks/00000.png"))[..., 0] > 0) & (scene[0][1] == 0)
-    assert hide(scene, "clip.isomer.json", "--keep all", "black") == {4}
+    assert hide(scene, "clip.isomer.json", "--keep all", "black") == set()
     assert is_added[:40, 220:260].any()
     assert not read_image(Path("out/00000.png"))[is_added].any()
 

@@ -90,6 +90,27 @@ def test_undo_and_redo_keep_the_range_and_deleting_ends_redo(job: Job) -> None:
     assert (job.list_removed(), job.send("GET")) == ([[], []], {"corrections": []})
 
 
+@pytest.mark.parametrize("was_made", [True, False], ids=["kept", "gone, as after an update"])
+def test_a_deleted_correction_returns_to_its_place(start: Start, video: Path, was_made: bool) -> None:
+    job = Job(start(workers.segment_bright), video)
+    painted = {"frame": 2, "brush": {"points": LEFT["remove"], "radius": 0.05}, "start": 2, "end": 2}
+    for correction in [LEFT] * was_made + [painted]:
+        job.send("POST", body=correction)
+    if was_made:
+        job.send("DELETE", "/1")
+    assert job.send("POST", "/1/restore", LEFT)["corrections"] == [LEFT, painted]
+    assert job.list_removed() == [[0, 1, 3, 4, 5], []]
+
+
+def test_a_restored_correction_is_not_read_again(job: Job) -> None:
+    """Its click would now be on nothing."""
+    job.send("POST", body=LEFT)
+    job.send("DELETE", "/last")
+    job.send("POST", body=LEFT | {"frame": 1, "start": 1, "end": 2})
+    job.send("POST", "/2/restore", LEFT)
+    assert job.list_removed() == [[*range(COUNT)], []]
+
+
 def test_the_sheet_has_a_pair_of_pictures_for_each_changed_frame(job: Job) -> None:
     assert job.client.get(f"{job.address}/sheet").headers["content-type"] == "image/png"
     job.send("POST", body=LEFT | {"start": 2, "end": 2})
@@ -113,6 +134,7 @@ def test_the_sheet_has_a_pair_of_pictures_for_each_changed_frame(job: Job) -> No
         ("PATCH", "/1", {"frame": 3}, 422, "frame: "),
         ("PATCH", "/1", None, 400, "not JSON"),
         ("PATCH", "/2", {"end": 4}, 422, "correction 2: no such correction; use 1"),
+        ("POST", "/3/restore", RIGHT, 422, "correction 3: no such correction; use 1 to 2"),
         ("DELETE", "/0", None, 422, "correction 0: no such correction; use 1"),
         ("DELETE", "/2", None, 422, "correction 2: no such correction; use 1"),
     ],

@@ -76,17 +76,17 @@ class Selector(Session):
     def prepare(self, position: int) -> Iterator[None]:
         yield
 
-    def _apply(self, correction: Correction) -> int:
+    def _apply(self, correction: Correction, number: int) -> int:
         results, position = self.results, self.results.position_of(correction.frame)
-        labels = results.labels[position]
+        labels = results.at_step(number - 1).labels[position]
         dropped = [int(labels[cell_at(point, labels.shape)]) for point in correction.remove]
         points = correction.brush.points if correction.brush else () if self._splits else correction.add
         clicked = [int(labels[cell_at(point, labels.shape)]) for point in points]
         new_id = 1 + max((obj.id for obj in results.objects.objects), default=0)
         object_id = correction.object_id or max(clicked, default=0) or new_id
         target = {"is_whole": True, "dropped": dropped, "object_id": object_id * (not dropped), "rest_id": 0}
-        begin_step(results, correction).targets = [target]
-        self._change(len(results.corrections), position)
+        begin_step(results, correction, number).targets = [target]
+        self._change(number, position)
         commit_steps(results)
         return object_id
 
@@ -129,10 +129,10 @@ class Eraser(Selector):
             (self._frames.path.parent / f"prepared-{other}").touch()
             yield
 
-    def _apply(self, correction: Correction) -> int:
+    def _apply(self, correction: Correction, number: int) -> int:
         if correction.object_id == 99:
             raise InputError("number=99: no such object")
-        return super()._apply(correction)
+        return super()._apply(correction, number)
 
     def _spread(self, number: int) -> Iterator[tuple[int, bool]]:
         clicked = self.results.corrections[number - 1].frame

@@ -1,5 +1,6 @@
 """The objects of a video with their label maps: select some, remove the others, label the frames."""
 
+from bisect import bisect_right
 from collections.abc import Collection, Iterable, Iterator, Sequence
 
 import cv2
@@ -19,6 +20,7 @@ _MAX_DISTANCE = 3  # pixels of a label map within which a pixel without a label 
 _EDGE_REACH = 24  # the same for the pixels of an output, whose outline the edge network may have moved that far
 _MIN_PRESENCE = 0.25  # fraction of the frames of the longest object for which a central object must be visible
 _MAX_DELAY = 0.5  # seconds, or fraction of a frame, that a time may be after the last frame
+_TOLERANCE = 0.001  # seconds by which a time may be before its frame: many formats round to milliseconds
 _FADE = (5, 5)  # width and height in pixels of the soft border of removed objects
 
 
@@ -174,7 +176,7 @@ class VideoObjects:
 
 
 def position_of(frame_times: Sequence[FrameTime], time: FrameReference) -> int:
-    """Return the position of the frame that is nearest to a time."""
+    """Return the position of the frame that is shown at a time, or that is nearest to an index."""
     first, last = frame_times[0], frame_times[-1]
     if last.time > first.time:
         time = time.resolve((last.index - first.index) / (last.time - first.time))
@@ -189,7 +191,9 @@ def position_of(frame_times: Sequence[FrameTime], time: FrameReference) -> int:
         raise ValueError(f"after the last frame, {last.index}, at {last.time:.2f} s{hint}")
     if time.value < values[0] - (values[-1] - values[0]) / max(len(values) - 1, 1) / 2:
         raise ValueError(f"before the first frame, {first.index}, at {first.time:.2f} s; count from the video's start")
-    return min(range(len(values)), key=lambda position: abs(values[position] - time.value))
+    if time.is_index:
+        return min(range(len(values)), key=lambda position: abs(values[position] - time.value))
+    return max(bisect_right(values, time.value + _TOLERANCE) - 1, 0)
 
 
 def label_shape(frame: Frame) -> tuple[int, int]:

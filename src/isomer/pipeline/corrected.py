@@ -2,22 +2,25 @@
 
 import logging
 import warnings
-from collections.abc import Sequence
+from collections.abc import Collection, Iterable, Sequence
 from dataclasses import replace
+from functools import partial
 from pathlib import Path
 
 from isomer.errors import ArgumentError
-from isomer.media import FrameSource, OutputFormat
+from isomer.media import Frame, FrameSource, OutputFormat
 from isomer.media.reading.pipe import is_input_pipe
 from isomer.media.writing.frames import FrameCount
 from isomer.options import VideoOptions
 from isomer.pipeline.outputs import read_results, write_outputs
 from isomer.pipeline.points import Location
-from isomer.pipeline.projects import apply_corrections, check_options, open_project, write_project
+from isomer.pipeline.projects import check_options, open_project, write_project
 from isomer.pipeline.results import Results
+from isomer.pipeline.results.history import turn_into_patches
 from isomer.pipeline.results.project import find_video, has_corrections, project_beside, read_project
 from isomer.pipeline.results.project_video import is_same_video
 from isomer.pipeline.selection import open_selection
+from isomer.pipeline.storage.store import finish_tracking, open_session
 
 _log = logging.getLogger(__name__)
 
@@ -63,25 +66,29 @@ def write_corrected(
         image16 = any(output_format.needs_image16 for output_format, _ in outputs)
         with open_project(path, replace(options, start=None, end=None), video=frames.path, image16=image16) as opened:
             return write_project(opened, outputs, options)
+    with open_selection(frames, options, None, at, partial(correct_other_results, path, frames.path)) as selection:
+        return write_outputs(frames, read_results(*selection), outputs, options)
+
+
+def correct_other_results(
+    path: Path,
+    video: Path,
+    frames: Iterable[Frame],
+    results: Results,
+    options: VideoOptions,
+    chosen: Collection[int] = (),
+) -> None:
+    """Give results that were made with other options than the project of their video its corrections.
+
+    `chosen` has the IDs of the object at `at`, which stays even if a correction has removed it.
+    """
+    reading = VideoOptions(max_pixels=options.max_pixels, backend=options.backend, device=options.device)
     with (
-        open_selection(frames, options, None, at) as selection,
-        correct_other_results(path, frames, selection.results, selection.options) as results,
+        open_project(path, reading, video=video) as opened,
+        opened.results.copy() as stored,
+        open_session(frames, results, options) as session,
     ):
-        # Somebody whom a correction has removed from a cutout still has to be hidden.
-        searched = results.with_search(selection.results) if results.searched_names else results
-        return write_outputs(frames, read_results(selection.frames, searched, selection.options), outputs, options)
-
-
-def correct_other_results(path: Path, frames: FrameSource, results: Results, options: VideoOptions) -> Results:
-    """Return a copy of results that were made with other options than a project, with the project's corrections."""
-    project, indices = read_project(path), {frame.index for frame in results.frame_times}
-    if missing := sorted({correction.frame for correction in project.corrections} - indices):
-        problem = f"this run leaves out frame {', '.join(map(str, missing))}, so the corrections there are not used"
-        warnings.warn(f"{path}: {problem}; give the project file as the input", stacklevel=2)
-    # These results have IDs of their own, so each correction goes to the object that it touches.
-    corrections = [
-        replace(correction, object_id=None) for correction in project.corrections if correction.frame in indices
-    ]
-    return apply_corrections(
-        replace(project, options=options, corrections=tuple(corrections)), results, frames, options
-    )
+        turn_into_patches(stored, 1)
+        for number in range(1, len(stored.steps)):
+            session.take_over(stored, number, chosen)
+            finish_tracking(session)

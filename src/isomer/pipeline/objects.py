@@ -83,7 +83,9 @@ def _open_listed(frames: FrameSource, options: VideoOptions, stack: ExitStack) -
         whole = replace(options, start=None, end=None)
         return stack.enter_context(open_project(project, whole, video=frames.path)).results
     results = stack.enter_context(create_results(frames, replace(options, objects=True)))
-    return stack.enter_context(correct_other_results(project, frames, results, options)) if project else results
+    if project:
+        correct_other_results(project, frames.path, frames, results, options)
+    return results
 
 
 def _open_saved(path: Path, frames: FrameSource, options: VideoOptions, overwrite: bool, stack: ExitStack) -> Results:

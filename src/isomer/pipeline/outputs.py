@@ -24,7 +24,7 @@ from isomer.options import VideoOptions
 from isomer.pipeline.edges.edge_refiner import EdgeRefiner
 from isomer.pipeline.edges.patched_edges import PatchedEdges
 from isomer.pipeline.hiding.checks import check_hidden
-from isomer.pipeline.hiding.objects import HiddenObjects
+from isomer.pipeline.hiding.objects import HiddenObjects, view_results
 from isomer.pipeline.hiding.search import add_search
 from isomer.pipeline.points import Location
 from isomer.pipeline.results import Results
@@ -181,6 +181,7 @@ def refine_results(
     frames: Iterable[Frame], results: Results, options: VideoOptions, keeps_network: bool, positions: range | None
 ) -> SegmentedFrames:
     """Yield the frames of `read_results` without labels; their edges are computed unless the last output had them."""
+    results = view_results(results, options)
     hidden = HiddenObjects(results, options) if options.hiding else None
     if results.search is not None:  # its objects are outside the crop too
         options = replace(options, crop=None)

@@ -8,13 +8,14 @@ from isomer.flow.cuts import split_into_shots
 from isomer.media import Frame, FrameSource
 from isomer.media.labels import object_ids
 from isomer.media.reading.sampling import resolve_timecode
+from isomer.objects.corrections import Correction
 from isomer.objects.tracked_object import FrameTime
 from isomer.objects.tracking.named import ChosenPoint
 from isomer.objects.video_objects import position_of
 from isomer.options import VideoOptions
 from isomer.options.object_selector import FramePoint, format_point, parse_point, parse_selector, to_fractions
 from isomer.pipeline.editing.session import Session
-from isomer.pipeline.hiding.objects import lacks_search
+from isomer.pipeline.hiding.objects import lacks_search, view_results
 from isomer.pipeline.results import Results
 from isomer.pipeline.storage.store import finish_tracking, open_session
 
@@ -82,14 +83,15 @@ def select_at_points[Options: VideoOptions](frames: Iterable[Frame], results: Re
     """
     if not has_points(options):
         return options
+    seen = view_results(results, options)
     with open_session(frames, results, options) as session:
 
         def resolve(argument: str, selector: str | int) -> str | int:
             if not isinstance(point := parse_selector(str(selector)), FramePoint):
                 return selector
-            if lacks_search(results, options) and not _is_on_object(results, argument, str(selector), point):
+            if lacks_search(results, options) and not _is_on_object(seen, argument, str(selector), point):
                 return selector
-            object_id = _select(session, next(iter(frames)).size, argument, str(selector), point)
+            object_id = _select(session, options, next(iter(frames)).size, argument, str(selector), point)
             finish_tracking(session)
             return object_id
 
@@ -102,14 +104,17 @@ def _is_on_object(results: Results, argument: str, text: str, point: FramePoint)
     return bool(results.objects.find_object_at(position, point.x, point.y))
 
 
-def _select(session: Session, size: tuple[int, int], argument: str, text: str, point: FramePoint) -> int:
-    results = session.results
+def _select(
+    session: Session, options: VideoOptions, size: tuple[int, int], argument: str, text: str, point: FramePoint
+) -> int:
+    results = view_results(session.results, options)
     position, point = _locate(argument, text, point, results.frame_times, size)
     object_id = results.objects.find_at_point(argument, text, point)
     if results.objects.common_name({object_id}):  # the detector has told it from its neighbors
         return object_id
     index = results.frame_times[position].index
-    if not (object_id := session.select(index, point.x, point.y)):
+    selection = Correction(index, add=((point.x, point.y),), select=True, for_cover=bool(options.hiding))
+    if not (object_id := session.add(selection)):
         raise _explain_no_object(argument, text, index)
     return object_id
 

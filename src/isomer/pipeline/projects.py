@@ -397,15 +397,17 @@ def apply_corrections(
 ) -> Results:
     """Return a copy of results with the corrections of a project; the IDs of those from `new` on are checked."""
     results = stored.copy()
-    common = keep_listed(results, project.corrections)
+    known = project.corrections[:new]  # a new one is read, even if a deleted one had the same marks
+    missing = [*keep_listed(results, known), *range(len(known) + 1, len(project.corrections) + 1)]
     drop_undone(results)
     with open_session(frames, results, project.with_quality(options)) as session:
-        for number, correction in enumerate(project.corrections[common:], start=common):
-            if new is not None and number >= new:
+        for number in missing:
+            correction = project.corrections[number - 1]
+            if number > len(known):
                 _check_object_id(correction.object_id, results)
             finish_tracking(session)  # each step is whole, so undoing a later one needs no network
             plan(CORRECTING, None)  # its frames are known only once it is read
-            session.add(correction)
+            session.insert(number, correction)
         finish_tracking(session)
     return results
 

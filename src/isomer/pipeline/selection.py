@@ -1,6 +1,6 @@
 """The results of a video for outputs that show selected objects or their IDs, or that hide objects."""
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Collection, Iterable, Iterator
 from contextlib import contextmanager, suppress
 from typing import NamedTuple
 
@@ -18,6 +18,10 @@ from isomer.pipeline.stream import Stream
 _MARGIN = 0.5  # seconds by which the object of a sticker may come later than expected
 
 
+Correct = Callable[[Iterable[Frame], Results, VideoOptions, Collection[int]], None]
+"""Corrects the finished results of some frames, given the options and the IDs of the object at `at`."""
+
+
 class Selection(NamedTuple):
     """Frames, their finished results, and options that have IDs in place of points."""
 
@@ -28,9 +32,16 @@ class Selection(NamedTuple):
 
 @contextmanager
 def open_selection(
-    frames: Iterable[Frame], options: VideoOptions, stream: Stream | None, at: Location | None
+    frames: Iterable[Frame],
+    options: VideoOptions,
+    stream: Stream | None,
+    at: Location | None,
+    correct: Correct | None = None,
 ) -> Iterator[Selection]:
-    """Segment a video, or only its beginning if that fills a messenger's sticker; see `segment_frames`."""
+    """Segment a video, or only its beginning if that fills a messenger's sticker; see `segment_frames`.
+
+    The points of `keep` and `drop` are read in the results as `correct` leaves them.
+    """
     if at:
         options, stream = with_tracker(options), stream if stream and stream.tracks else None
     if options.messenger and isinstance(frames, SampledFrames):
@@ -40,24 +51,31 @@ def open_selection(
             with Results(threshold=options.threshold) as results:
                 beginning = None
                 with suppress(ArgumentError):  # the object may come later
-                    found = _select(SampledFrames(frames, end=f"{end:.3f}s"), results, options, stream, at)
+                    found = _select(SampledFrames(frames, end=f"{end:.3f}s"), results, options, stream, at, correct)
                     beginning = found if _has_object_by(found, latest) else None
                 if beginning:
                     yield beginning
                     return
     with Results(threshold=options.threshold) as results:
-        yield _select(frames, results, options, stream, at)
+        yield _select(frames, results, options, stream, at, correct)
 
 
 def _select(
-    frames: Iterable[Frame], results: Results, options: VideoOptions, stream: Stream | None, at: Location | None
+    frames: Iterable[Frame],
+    results: Results,
+    options: VideoOptions,
+    stream: Stream | None,
+    at: Location | None,
+    correct: Correct | None,
 ) -> Selection:
     point = locate_point(frames, at) if at else None
-    has_objects = bool(at) or options.needs_ids
+    has_objects = bool(at or correct) or options.needs_ids
     with Store(frames, results, options, stream, has_objects=has_objects, only_selected=not at, point=point) as store:
         store.fill()
     if at and point:
-        return Selection(frames, results, select_chosen(results, options, at, point))
+        options = select_chosen(results, options, at, point)
+    if correct:
+        correct(frames, results, options, [int(object_id) for object_id in options.keep] if at else [])
     return Selection(frames, results, select_at_points(frames, results, options))
 
 

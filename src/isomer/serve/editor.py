@@ -53,17 +53,22 @@ class Editor:
         """Add a correction, as `isomer.serve.routes.corrections.receive_correction` returns it."""
         job.check_frame(correction["frame"])
         async with self._take_turn_when(edit_tasks.has_reached, job, correction["frame"]):
-            count = len(job.corrections)
-            if count >= CORRECTIONS or len(json.dumps([*job.corrections, correction])) > CORRECTION_BYTES:
-                raise InputError(f"correction: the job has {count}, and takes no more; undo some")
-            if correction.pop("new_object", False):
-                if job.state is not JobState.done:
-                    raise ConflictError("the job is running, so its objects have no IDs yet; wait until it is done")
-                correction |= {"number": await self._run(job, edit_tasks.find_free_id), "select": True}
+            await self._admit(job, correction)
             corrections = [*job.corrections, correction]
             await self._change(job, corrections, [], {correction["frame"]}, is_revised=bool(job.undone))
         log_event(logging.INFO, "correction", id=job.id, frame=correction["frame"])
         self._store.metrics.corrections.inc()
+
+    async def restore(self, job: Job, number: int, correction: dict[str, Any]) -> None:
+        """Put a deleted correction back, given the number from 1 that it shall have."""
+        job.check_frame(correction["frame"])
+        async with self._take_turn_when(edit_tasks.is_finished_after, job, number - 1):
+            check_number(number, len(job.corrections) + 1)
+            await self._admit(job, correction)
+            if job.state is JobState.done:
+                await self._run(job, edit_tasks.restore, number, correction)
+            corrections = [*job.corrections[: number - 1], correction, *job.corrections[number - 1 :]]
+            await self._change(job, corrections, [], set(), is_revised=True)
 
     async def undo(self, job: Job) -> None:
         """Undo the last correction."""
@@ -115,11 +120,11 @@ class Editor:
             self._preparation = asyncio.create_task(self._prepare())
 
     async def outline_meanings(
-        self, job: Job, frame: int, point: Point, remove: bool, select: bool
+        self, job: Job, frame: int, point: Point, remove: bool, select: bool, for_cover: bool
     ) -> list[edit_tasks.Outline]:
         """Return the outlines of the things that a click on a finished job may mean, the likeliest first."""
         async with self._take_turn_when(edit_tasks.has_reached, job, frame):
-            return list(await self._run(job, edit_tasks.outline_meanings, frame, point, remove, select))
+            return list(await self._run(job, edit_tasks.outline_meanings, frame, point, remove, select, for_cover))
 
     async def render_provisionally(self, job: Job, frame: int) -> bytes:
         """Return the picture of a corrected frame of a running job, JPEG."""
@@ -176,6 +181,16 @@ class Editor:
                     yield
                     return
             await asyncio.sleep(_POLL_SECONDS)
+
+    async def _admit(self, job: Job, correction: dict[str, Any]) -> None:
+        """Refuse a further correction if the job has no room for it, and give one of a new object its ID."""
+        count = len(job.corrections)
+        if count >= CORRECTIONS or len(json.dumps([*job.corrections, correction])) > CORRECTION_BYTES:
+            raise InputError(f"correction: the job has {count}, and takes no more; undo some")
+        if correction.pop("new_object", False):
+            if job.state is not JobState.done:
+                raise ConflictError("the job is running, so its objects have no IDs yet; wait until it is done")
+            correction |= {"number": await self._run(job, edit_tasks.find_free_id), "select": True}
 
     async def _change(
         self,

@@ -151,8 +151,19 @@ def test_a_deleted_correction_cannot_be_restored_and_leaves_no_trace(tmp_path):
 
 def test_a_selection_does_not_restore_an_undone_click_at_the_same_point():
     session = correct(ADD_PAW)
-    assert session.keep_only([]) == session.keep_only([replace(ADD_PAW, select=True)]) == 0
-    assert session.keep_only([ADD_PAW]) == 1
+    lists = [], [replace(ADD_PAW, select=True)], [ADD_PAW]
+    assert [session.keep_only(corrections) for corrections in lists] == [[], [1], []]
+
+
+def test_corrections_that_are_moved_or_get_one_before_them_are_not_read_again():
+    add_again = Correction(7, add=REMOVE_NEIGHBOR.remove, start=5)
+    session = correct(REMOVE_NEIGHBOR, add_again)
+    assert session.keep_only([add_again, REMOVE_NEIGHBOR]) == []
+    assert list_frames_with(NEIGHBOR, session.results) == []
+    assert session.keep_only([REMOVE_SHADOW, REMOVE_NEIGHBOR, add_again]) == [1]
+    session.insert(1, REMOVE_SHADOW)
+    session.finish()
+    np.testing.assert_array_equal(session.results.maps, correct(REMOVE_SHADOW, REMOVE_NEIGHBOR, add_again).results.maps)
 
 
 @pytest.mark.parametrize(

@@ -13,7 +13,7 @@ from isomer.objects.corrections import Correction
 from isomer.objects.geometry import Point, cell_at, coverage, distance_to, draw_box, draw_points, remove_thin, subtract
 from isomer.objects.rules import RULES
 from isomer.objects.tracking.outline import outline_box
-from isomer.pipeline.editing.drawing import create_patch, draw_flaw, draw_nothing, draw_object, give_id, soften
+from isomer.pipeline.editing.drawing import create_patch, draw_nothing, draw_target, give_id
 from isomer.pipeline.editing.layers import SAME_OBJECT, Layers
 from isomer.pipeline.editing.marks import spare_marks
 from isomer.pipeline.editing.painted_objects import assign_painted, list_covered
@@ -22,7 +22,7 @@ from isomer.pipeline.editing.parts import RIM, grow, split_flaws
 from isomer.pipeline.editing.target import Change, Target
 from isomer.pipeline.editing.workspace import Workspace
 from isomer.pipeline.results import Results
-from isomer.pipeline.results.history import add_patch, begin_step, commit_steps, drop_undone, undo_step
+from isomer.pipeline.results.history import add_patch, begin_step, read_step
 from isomer.pipeline.results.patch import Patch
 
 _MIN_REDRAWN = 0.1  # size of an object that is redrawn without being named, as a fraction of the largest one's
@@ -38,21 +38,17 @@ class CorrectionWarning(UserWarning):
     """A correction has changed nothing."""
 
 
-def apply_correction(workspace: Workspace, correction: Correction) -> int:
-    """Begin the step of a correction with the patch of its own frame; return the ID of its object, or 0."""
-    results = workspace.results
-    reader = _CorrectionReader(workspace, correction)
-    step = begin_step(results, correction)
-    try:
+def apply_correction(workspace: Workspace, correction: Correction, number: int) -> int:
+    """Begin the step of a correction with a number, and patch its own frame; return the ID of its object, or 0."""
+    results, seen = workspace.results, workspace.seen_for(correction.for_cover)
+    position = results.position_of(correction.frame)
+    reader = _CorrectionReader(seen, correction, number)
+    step = begin_step(results, correction, number)
+    with read_step(results, number):
         targets = reader.apply()
-    except BaseException:
-        undo_step(results)
-        drop_undone(results)
-        raise
-    step.targets = [target.to_dict() for target in targets]
-    commit_steps(results)
-    position, before = results.position_of(correction.frame), results.at_step(len(results.corrections) - 1)
-    if not targets and np.array_equal(results.maps[position], before.maps[position]):
+        step.targets = [target.to_dict() for target in targets]
+    before, after = seen.results.at_step(number - 1), seen.results.at_step(number)
+    if not targets and np.array_equal(after.maps[position], before.maps[position]):
         warnings.warn(f"frame {correction.frame}: {_explain_nothing(correction)}", CorrectionWarning, stacklevel=3)
     return next((target.object_id for target in targets if target.change is not Change.REMOVE), 0)
 
@@ -91,10 +87,10 @@ def _explain_nothing(correction: Correction) -> str:
 class _CorrectionReader:
     """Reads one correction. Each of its parts is applied to the frame before the next one is read."""
 
-    def __init__(self, workspace: Workspace, correction: Correction) -> None:
+    def __init__(self, workspace: Workspace, correction: Correction, number: int) -> None:
         results = workspace.results
         self._workspace, self._correction = workspace, correction
-        self._position, self._step = results.position_of(correction.frame), len(results.steps)
+        self._position, self._step = results.position_of(correction.frame), number
         self._free_id = find_free_id(results)  # a correction adds one object at most
         self._takes = bool(correction.select and correction.object_id)
 
@@ -121,11 +117,7 @@ class _CorrectionReader:
         """Add the patch of a target to its frame; return the target, if there is one."""
         if target is None:
             return []
-        layers = self._workspace.read_layers(self._position)
-        if target.is_whole:
-            patch = draw_object(layers, target, soften(target.mask), layers.mask_of(*layers.list_others(target.mask)))
-        else:
-            patch = draw_flaw(layers, target, target.mask)
+        patch = draw_target(self._workspace.read_layers(self._position), target)
         self._store(spare_marks(patch, self._workspace.results, self._position, is_followed=False))
         return [target]
 

@@ -24,6 +24,13 @@ _SCRAP = 0.1  # area below which what is left beside a thing belongs to it, as a
 _Pixels = Probability | Mask | None
 
 
+def draw_target(layers: Layers, target: Target) -> Patch:
+    """Return the patch of a target for its own frame."""
+    if target.is_whole:
+        return draw_object(layers, target, soften(target.mask), layers.mask_of(*layers.list_others(target.mask)))
+    return draw_flaw(layers, target, target.mask)
+
+
 def draw_flaw(layers: Layers, target: Target, flaw: Mask) -> Patch:
     """Return the patch that adds or removes the pixels of a flaw in a frame."""
     if target.change is Change.ADD:

@@ -1,6 +1,6 @@
 """A video, its results and the tracker: click, track, undo."""
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from numbers import Integral
 
@@ -18,6 +18,7 @@ from isomer.pipeline.editing.painting import paint_alpha
 from isomer.pipeline.editing.shots import store_empty_frames
 from isomer.pipeline.editing.spreading import list_range, spread_target
 from isomer.pipeline.editing.target import Target
+from isomer.pipeline.editing.transfer import transfer_correction
 from isomer.pipeline.editing.workspace import Workspace
 from isomer.pipeline.results import Results, Step
 from isomer.pipeline.results.history import (
@@ -134,25 +135,31 @@ class Session:
         Raises:
             InputError: There is no such frame, its range does not include it, or there is no free ID.
         """
+        return self.insert(len(self.results.steps), correction)
+
+    def insert(self, number: int, correction: Correction) -> int:
+        """Do what `add` does, but before the correction with a number. The later ones stay as they are."""
         if not correction.includes(correction.frame):
             raise ArgumentError("frame", correction.frame, "outside the correction's start and end; widen them")
+        self._finish_after(number - 1)
         self._prepare_reading(correction)
-        return self._apply(correction)
+        return self._apply(correction, number)
 
     def select(self, frame: int, x: float, y: float, meaning: int = 0) -> int:
         """Return the ID of the one object at a point, given as fractions; it is added or split off if need be."""
         return self.add(Correction(frame, add=((x, y),), meaning=meaning, select=True))
 
     def list_meanings(
-        self, frame: int, x: float, y: float, *, remove: bool = False, select: bool = False
+        self, frame: int, x: float, y: float, *, remove: bool = False, select: bool = False, for_cover: bool = False
     ) -> list[Mask]:
         """Return the masks that a click may mean, bool [h, w] each, in the order of `Correction.meaning`.
 
-        The point is given as fractions. With `select`, the meanings are those of `select`. Nothing changes.
+        The point is given as fractions. With `select`, the meanings are those of `select`; for `for_cover`, see
+        `Correction`. Nothing changes.
         """
         position = self.results.position_of(frame)
         self._track_to(position)
-        click = self._workspace.read_click(position, (x, y), adds=not (remove or select))
+        click = self._workspace.seen_for(for_cover).read_click(position, (x, y), adds=not (remove or select))
         return click.wholes if select else [meaning.mask for meaning in click.list_meanings()]
 
     def track(self) -> Iterator[int]:
@@ -230,11 +237,16 @@ class Session:
         self._finish_after(number)
         limit_step(self.results, number, start, end)
 
-    def keep_only(self, corrections: Sequence[Correction]) -> int:
-        """Undo, redo, delete and limit corrections until they are the first ones of a list; return their number."""
+    def keep_only(self, corrections: Sequence[Correction]) -> list[int]:
+        """Change the corrections until they follow a list; return the numbers of those to `insert`, in this order."""
         if (unchanged := count_unchanged(self.results, corrections)) < len(corrections):
             self._finish_after(unchanged + 1)
         return keep_listed(self.results, corrections)
+
+    def take_over(self, stored: Results, number: int, chosen: Collection[int] = ()) -> None:
+        """Add a correction of other results of the video as what it has meant there; see `transfer_correction`."""
+        self.finish()
+        transfer_correction(self._workspace, stored, number, chosen)
 
     def list_changed_frames(self, number: int) -> list[tuple[int, int]]:
         """Return the first and the last index of each run of frames that a correction has changed so far."""
@@ -262,8 +274,8 @@ class Session:
         self.finish()
         return (self.mask(position, object_id) for position in range(len(self.results)))
 
-    def _apply(self, correction: Correction) -> int:
-        return apply_correction(self._workspace, correction)
+    def _apply(self, correction: Correction, number: int) -> int:
+        return apply_correction(self._workspace, correction, number)
 
     def _spread(self, number: int) -> Iterator[tuple[int, bool]]:
         """Carry a correction to its frames; yield each position, and whether it is that of the last target."""
@@ -311,7 +323,8 @@ class Session:
         self._track_to(position)
         if not self._list_unfinished():
             return
-        if not correction.changes_frame or (correction.add and find_lost_object(self._workspace, position)):
+        seen = self._workspace.seen_for(correction.for_cover)
+        if not correction.changes_frame or (correction.add and find_lost_object(seen, position)):
             self.finish()  # it is compared with the whole shot
 
     def _finish_after(self, number: int) -> None:
@@ -326,4 +339,4 @@ class Session:
             unfinished.insert(0, steps[-1].correction)
             undo_step(self.results)
         for correction in unfinished:
-            apply_correction(self._workspace, correction)
+            self.add(correction)

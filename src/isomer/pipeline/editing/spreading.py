@@ -9,7 +9,7 @@ from itertools import chain, zip_longest
 from isomer.flow.warp import resize_map
 from isomer.masks import Mask
 from isomer.objects.geometry import coverage
-from isomer.pipeline.editing.drawing import draw_flaw, draw_nothing, draw_object, draw_shape, soften
+from isomer.pipeline.editing.drawing import draw_flaw, draw_nothing, draw_object, draw_shape, draw_target
 from isomer.pipeline.editing.following import FlawFollower, StoredFrame
 from isomer.pipeline.editing.layers import Layers
 from isomer.pipeline.editing.marks import spare_marks
@@ -24,6 +24,7 @@ _Patches = Iterator[tuple[int, Patch]]
 
 def spread_target(workspace: Workspace, number: int, target: Target) -> Iterator[int]:
     """Carry a target of the correction with a number outward; yield the position of each frame once it is stored."""
+    workspace = workspace.seen_for(workspace.results.corrections[number - 1].for_cover)
     results = workspace.results
     positions, before = list_range(results, number), results.at_step(number - 1)
     if results.corrections[number - 1].is_empty_mask:  # there is nothing to follow
@@ -96,6 +97,5 @@ def _track_object(workspace: Workspace, number: int, target: Target, later: rang
 
     sides = [track(later), track(earlier)]
     if not workspace.results.corrections[number - 1].changes_frame:  # redrawing has not changed any frame yet
-        patch = draw_object(first, target, soften(target.mask), first.mask_of(*other_ids))
-        sides.insert(0, iter([(target.position, patch)]))
+        sides.insert(0, iter([(target.position, draw_target(first, target))]))
     return sides

@@ -1,6 +1,7 @@
 """What corrections work on: the frames of a video, its results, and the networks."""
 
-from functools import cached_property, partial
+import copy
+from functools import cached_property, lru_cache, partial
 
 from isomer.flow.shot import Shot
 from isomer.flow.warp import resize_map
@@ -12,6 +13,7 @@ from isomer.pipeline.editing.layers import Layers
 from isomer.pipeline.editing.meanings import Click
 from isomer.pipeline.editing.object_tracker import WholeObjectTracker
 from isomer.pipeline.editing.shots import AnyFrames, read_images
+from isomer.pipeline.results.cover_results import CoverResults
 from isomer.pipeline.results.results import Origin, Results
 from isomer.runtime import Runtime
 from isomer.runtime.networks.sam2 import Sam2, load_sam2
@@ -23,8 +25,16 @@ class Workspace:
     def __init__(self, frames: AnyFrames, results: Results, preset: QualityPreset, runtime: Runtime) -> None:
         self.results, self._preset, self._runtime = results, preset, runtime
         self._read_images = partial(read_images, frames, results.frame_times)
-        self._tracker: WholeObjectTracker | None = None
-        self._click: tuple[object, Click] | None = None  # the last one, with all that it depends on
+        self._open_shot = lru_cache(maxsize=1)(self._create_tracker)
+        self._clicks: dict[object, Click] = {}  # the last one, by all that it depends on
+
+    def seen_for(self, is_for_cover: bool) -> Workspace:
+        """Return the workspace with the masks that a user sees who corrects a cover, or a cutout."""
+        if not is_for_cover:
+            return self
+        view = copy.copy(self)
+        view.results = CoverResults(self.results)
+        return view
 
     @property
     def sam(self) -> Sam2:
@@ -38,11 +48,7 @@ class Workspace:
 
     def open_tracker(self, position: int) -> WholeObjectTracker:
         """Return the tracker of a frame's shot; it keeps its features until another shot is used."""
-        if self._tracker is None or position not in self._tracker.shot.positions:
-            shot = Shot(self._read_images, self.results.shot_at(position))
-            is_for_hiding = self.results.origin is Origin.HIDING
-            self._tracker = WholeObjectTracker(self.sam, shot, self._preset, self._runtime, is_for_hiding=is_for_hiding)
-        return self._tracker
+        return self._open_shot(self.results.shot_at(position))
 
     def read_layers(self, position: int, step: int | None = None, has_bystanders: bool = True) -> Layers:
         """Return the objects of a frame at the size of the tracker's maps, as they are now or after some step."""
@@ -59,11 +65,12 @@ class Workspace:
         """Return a click on a frame as it is now. One whose meanings were just shown is not read again."""
         main = self.results.main_maps[position]
         key = position, point, adds, main.tobytes(), self.results.labels[position].tobytes()
-        if self._click is None or self._click[0] != key:
+        if key not in self._clicks:
             is_on_main = main[cell_at(point, main.shape)] >= 255 * self.results.threshold
             layers = self.read_seen(position, adds, has_bystanders=not is_on_main)
-            self._click = key, Click(self.sam, self.open_tracker(position), position, layers, point, adds)
-        return self._click[1]
+            self._clicks.clear()
+            self._clicks[key] = Click(self.sam, self.open_tracker(position), position, layers, point, adds)
+        return self._clicks[key]
 
     def read_alpha(self, position: int, step: int | None = None) -> Probability:
         """Return the alpha of a frame with the edges of an output, at the size of the tracker's maps."""
@@ -74,4 +81,9 @@ class Workspace:
 
     def close(self) -> None:
         """Free the features."""
-        self._tracker = self._click = None
+        self._open_shot.cache_clear()
+        self._clicks.clear()
+
+    def _create_tracker(self, positions: range) -> WholeObjectTracker:
+        shot, is_for_hiding = Shot(self._read_images, positions), self.results.origin is Origin.HIDING
+        return WholeObjectTracker(self.sam, shot, self._preset, self._runtime, is_for_hiding=is_for_hiding)

@@ -23,10 +23,16 @@ from isomer.pipeline.hiding.matching import (
     match_people,
     read_label_pair,
 )
+from isomer.pipeline.results.cover_results import CoverResults
 from isomer.pipeline.results.results import Origin, Results
 
 Selectors = Sequence[str | int]
 """Values of `keep` or `drop`."""
+
+
+def view_results(results: Results, options: VideoOptions) -> Results:
+    """Return results as an output with some options reads them; see `CoverResults`."""
+    return CoverResults(results) if options.hiding else results
 
 
 def lacks_search(results: Results, options: VideoOptions) -> bool:
@@ -51,7 +57,7 @@ class HiddenObjects:
     def __init__(self, results: Results, options: VideoOptions) -> None:
         assert options.hiding
         assert not lacks_search(results, options), "see `add_search`"
-        self._results, self._names = results, options.hiding.names
+        self._results, self._names = CoverResults(results), options.hiding.names
         self._found, self._found_shown = set[int](), set[int]()
         self._shown, self._kept_singly, self.chosen = set[int](), set[int](), set[int]()
         self.hidden: set[int] | None = None
@@ -72,8 +78,9 @@ class HiddenObjects:
 
         # A drawn cover lies on top of the objects. Leaving it out takes only that cover away, and shows nobody.
         covers = _find_drawn_covers(results)
-        self._results = results.without_steps([number for number in covers if covers[number] not in self.hidden])
+        left_out = [number for number in covers if covers[number] not in self.hidden]
         self._shown = exempt - set(covers.values())
+        self._results = results.with_choice(self.hidden, self._shown).without_steps(left_out)
         self.chosen = (self._kept_singly & self.hidden) - set(covers.values())
 
     def read_map(self, position: int, step: int) -> NDArray[np.uint8]:
@@ -81,7 +88,8 @@ class HiddenObjects:
         results = self._results.at_step(step)
         values = results.main_maps[position] if self.hidden is None else results.read_selected(position, self.hidden)
         if results.search is not None:
-            values = _unite(values, self._read_found(results.search, position))
+            found = self._read_found(results.search, position)
+            values = _unite(values, np.minimum(found, 255 - results.read_uncovered(position, found.shape)))
         if self._things is None:
             return values
         return _clear(values, self._find_held(position))
@@ -159,7 +167,7 @@ class HiddenObjects:
         """Return the IDs of the search's objects that the results overrule in a frame.
 
         Somebody whom the search has named is exempt only as the one to show. Anything else is left to the results where
-        they know it, so what a correction has removed stays removed.
+        they know it, so what the user has uncovered stays so.
         """
         results = self._results
         labels, found = read_label_pair(results, position)

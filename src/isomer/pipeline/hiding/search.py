@@ -26,7 +26,7 @@ from isomer.options import VideoOptions
 from isomer.pipeline.editing.object_tracker import TrackedFrame, WholeObjectTracker
 from isomer.pipeline.editing.shots import read_images
 from isomer.pipeline.hiding.matching import find_counterparts, find_nearest_view
-from isomer.pipeline.hiding.objects import HiddenObjects, lacks_search
+from isomer.pipeline.hiding.objects import HiddenObjects, lacks_search, view_results
 from isomer.pipeline.late_objects import draw_object
 from isomer.pipeline.results import Results
 from isomer.pipeline.storage.store import Store
@@ -44,11 +44,12 @@ class MissedObject(NamedTuple):
 
 @contextmanager
 def add_search(frames: Iterable[Frame], results: Results, options: VideoOptions) -> Iterator[Results]:
-    """Yield results with the search that some options need, which runs now if they lack it.
+    """Yield `view_results` with the search that some options need, which runs now if they lack it.
 
     Raises:
         InputError: The detector cannot be had, or the frames can be read only once.
     """
+    results = view_results(results, options)
     if not lacks_search(results, options):
         yield results
         return

@@ -2,6 +2,7 @@
 
 import warnings
 from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
 from dataclasses import replace
 
 import cv2
@@ -16,15 +17,36 @@ from isomer.pipeline.results.patch import Patch
 from isomer.pipeline.results.results import Results
 from isomer.pipeline.results.step import Step
 
+_MAX_DELETED = 100  # steps whose files are kept for `restore_step`
 
-def begin_step(results: Results, correction: Correction, *, has_patches: bool = True) -> Step:
-    """Begin the step of a correction; undone steps can no longer be restored."""
+
+def begin_step(
+    results: Results, correction: Correction, number: int | None = None, *, has_patches: bool = True
+) -> Step:
+    """Begin the step of a correction with a number, by default the last; undone steps can no longer be redone."""
     drop_undone(results)
-    folder = 1 + max(step.folder for step in results.steps)
-    step = Step(correction, folder, [] if has_patches else None, results.steps[-1].objects)
+    number = number or len(results.steps)
+    folder = 1 + max(step.folder for step in (*results.steps, *results.deleted))
+    step = Step(correction, folder, [] if has_patches else None, results.steps[number - 1].objects)
     results.remove_files(step)  # a crash may have left some
-    results.steps.append(step)
+    _insert(results, number, step)
     return step
+
+
+@contextmanager
+def read_step(results: Results, number: int) -> Iterator[None]:
+    """Hide the steps after a new one while its correction is read. After an error, the new one is gone."""
+    step, later = results.steps[number], results.steps[number + 1 :]
+    del results.steps[number + 1 :]
+    try:
+        yield
+    except BaseException:
+        results.steps.pop()
+        results.remove_files(step)
+        raise
+    finally:
+        results.steps += later
+        commit_steps(results)
 
 
 def add_patch(results: Results, number: int, position: int, patch: Patch) -> None:
@@ -75,12 +97,21 @@ def delete_step(results: Results, number: int) -> None:
     check_number(number, len(results.corrections))
     drop_undone(results)
     if number < len(results.corrections):
-        _turn_into_patches(results, number)
+        turn_into_patches(results, number)
     deleted = results.steps.pop(number)
-    for step in results.steps[number:]:
-        step.is_described = False
-    commit_steps(results)
-    results.remove_files(deleted)
+    _mark_changed(results, number)
+    _set_aside(results, [deleted])
+
+
+def restore_step(results: Results, number: int, correction: Correction) -> None:
+    """Put the step of a deleted or undone correction back so that it has a number, if it is still there."""
+    drop_undone(results)
+    for position, step in reversed(list(enumerate(results.deleted))):
+        if _has_marks(step, correction):
+            _insert(results, number, results.deleted.pop(position))
+            _mark_changed(results, number)
+            commit_steps(results)
+            return
 
 
 def limit_step(results: Results, number: int, start: int | None, end: int | None) -> None:
@@ -92,7 +123,7 @@ def limit_step(results: Results, number: int, start: int | None, end: int | None
     if not new.includes(new.frame):
         raise InputError(f"correction {number}: its range must include its frame, {new.frame}")
     drop_undone(results)
-    _turn_into_patches(results, number)
+    turn_into_patches(results, number)
     changed = [indices[position] for position in results.changed_positions(number)] or [old.frame]
     reaches_earlier = start != old.start and (start is None or start < changed[0])
     reaches_later = end != old.end and (end is None or end > changed[-1])
@@ -111,26 +142,39 @@ def limit_step(results: Results, number: int, start: int | None, end: int | None
     commit_steps(results)
 
 
-def keep_listed(results: Results, listed: Sequence[Correction]) -> int:
-    """Undo, redo, delete and limit steps, until they are the first ones of a list of corrections; return their number.
+def keep_listed(results: Results, listed: Sequence[Correction]) -> list[int]:
+    """Undo, redo, delete, move and limit steps until they follow a list of corrections, whatever their order was.
 
-    The rest of the list has no steps yet, or has been edited. It has to be applied.
+    Returns:
+        The numbers of the listed corrections that have no step, because they are new or have been edited.
     """
-    for number, correction in enumerate(listed, start=1):
-        matches = (count for count, step in enumerate(results.steps[number:]) if _has_marks(step, correction))
-        if (unlisted := next(matches, None)) is not None:
-            for _ in range(unlisted):
-                delete_step(results, number)
+    matches = _match_steps(results.steps[1:], listed)
+    kept = [step for step in matches if step]
+    folders = {step.folder for step in kept}
+    for number in reversed(range(1, len(results.steps))):
+        if results.steps[number].folder in folders:
+            continue
+        if number == len(results.steps) - 1:
+            undo_step(results)
         else:
-            _undo_until(results, number - 1)
-            if not (results.undone and _has_marks(results.undone[0], correction)):
-                return number - 1
+            delete_step(results, number)
+    if [step.folder for step in results.steps[1:]] != [step.folder for step in kept]:
+        turn_into_patches(results, 1)
+        results.steps[1:] = kept
+        _mark_changed(results, 1)
+        drop_undone(results)
+    missing = list[int]()
+    for place, (correction, step) in enumerate(zip(listed, matches, strict=True), start=1):
+        if step is None:
+            if missing or place != len(results.steps) or not any(_has_marks(s, correction) for s in results.undone[:1]):
+                missing.append(place)
+                continue
             redo_step(results)
+        number = place - len(missing)
         stored = results.corrections[number - 1]
         if (stored.start, stored.end) != (correction.start, correction.end):
             limit_step(results, number, correction.start, correction.end)
-    _undo_until(results, len(listed))
-    return len(listed)
+    return missing
 
 
 def has_listed(results: Results, listed: Sequence[Correction]) -> bool:
@@ -170,20 +214,45 @@ def _has_marks(step: Step, correction: Correction) -> bool:
     return correction.format_marks() == step.correction.format_marks()
 
 
-def _undo_until(results: Results, count: int) -> None:
-    while len(results.corrections) > count:
-        undo_step(results)
+def _match_steps(steps: Sequence[Step], listed: Sequence[Correction]) -> list[Step | None]:
+    """Return the step of each listed correction, or None. Of equal ones, it is the next in the order."""
+    unmatched, matches, start = list(steps), list[Step | None](), 0
+    for correction in listed:
+        in_order = [*range(start, len(unmatched)), *range(start)]
+        found = next((n for n in in_order if _has_marks(unmatched[n], correction)), None)
+        matches.append(None if found is None else unmatched.pop(found))
+        start = start if found is None else found
+    return matches
+
+
+def _insert(results: Results, number: int, step: Step) -> None:
+    turn_into_patches(results, number)
+    results.steps.insert(number, step)
+    _mark_changed(results, number + 1)
+
+
+def _mark_changed(results: Results, first: int) -> None:
+    """Have the next commit describe the objects of the steps from a number on."""
+    for step in results.steps[first:]:
+        step.is_described = False
 
 
 def drop_undone(results: Results) -> None:
-    """Delete the steps that could be restored."""
+    """Delete the steps that could be redone."""
     dropped, results.undone = results.undone, []
+    _set_aside(results, dropped[::-1])
+
+
+def _set_aside(results: Results, steps: Sequence[Step]) -> None:
+    """Keep deleted steps for `restore_step`, and commit. Whole frames would not fit over other steps, so they go."""
+    deleted = [*results.deleted, *(step for step in steps if step.has_patches)]
+    results.deleted = deleted[-_MAX_DELETED:]
     commit_steps(results)
-    for step in dropped:
+    for step in [*deleted[:-_MAX_DELETED], *(step for step in steps if not step.has_patches)]:
         results.remove_files(step)
 
 
-def _turn_into_patches(results: Results, first: int) -> None:
+def turn_into_patches(results: Results, first: int) -> None:
     """Replace the whole frames of the corrections from a number on by their differences, which can stand alone."""
     for number in reversed(range(first, len(results.steps))):  # each is compared with the one before, as that is stored
         if not (step := results.steps[number]).has_patches:

@@ -22,6 +22,7 @@ from enum import StrEnum, auto
 from functools import partial
 from itertools import chain, pairwise, product
 from pathlib import Path
+from typing import Self
 
 import numpy as np
 from numpy.typing import NDArray
@@ -38,7 +39,7 @@ from isomer.pipeline.results.result_files import DAMAGE, ResultFiles
 from isomer.pipeline.results.step import Step
 
 _FRAMES, _STATE = "frames.jsonl", "results.json"
-_MAPS, _MAIN, _LABELS, _HAIR, _PATCHES = "maps", "main", "objects", "hair", "patches"
+_MAPS, _MAIN, LABELS, _HAIR, _PATCHES = "maps", "main", "objects", "hair", "patches"
 
 
 class Origin(StrEnum):
@@ -65,6 +66,7 @@ class Results:
         cuts: Positions at which a shot begins, without 0.
         steps: The result of the stream, then each correction. Empty until the objects have IDs.
         undone: Steps that can be restored, the next one first.
+        deleted: Steps that have been deleted or can no longer be redone, the latest last. A copy lacks them.
         is_tracked: Whether the tracker has drawn the maps of the first step.
         origin: How those maps came about.
         searched_names: Names for which the detector has searched all of each frame, so that such objects can be hidden.
@@ -74,7 +76,7 @@ class Results:
 
     def __init__(self, folder: Path | None = None, threshold: float = 0.5) -> None:
         self._reset(ResultFiles(folder), threshold)
-        for name in (_MAPS, _MAIN, _LABELS, _HAIR, "corrections"):
+        for name in (_MAPS, _MAIN, LABELS, _HAIR, "corrections"):
             self._files.remove_folder(name)
         self._files.remove(_STATE)
         self._files.write(_FRAMES, b"")
@@ -86,6 +88,7 @@ class Results:
         self.cuts: list[int] = []
         self.steps: list[Step] = []
         self.undone: list[Step] = []
+        self.deleted: list[Step] = []
         self.is_tracked = False
         self.origin = Origin.CUTOUT
         self.searched_names = frozenset[str]()
@@ -118,6 +121,7 @@ class Results:
             self.threshold, self.cuts = float(state["threshold"]), [int(cut) for cut in state["cuts"]]
             steps = [Step.from_dict(step, number) for number, step in enumerate(state["steps"] + state["undone"])]
             self.steps, self.undone = steps[: len(state["steps"])], steps[len(state["steps"]) :]
+            self.deleted = [Step.from_dict(step, 0) for step in state.get("deleted", ())]
             self.is_tracked = state.get("edges") == "tracked"
             self.searched_names = frozenset(state.get("searched", ()))
             self.origin = Origin(state.get("origin", Origin.HIDING if self.searched_names else Origin.CUTOUT))
@@ -177,7 +181,7 @@ class Results:
     @property
     def labels(self) -> MapSequence:
         """Label maps, uint8 [h, w]."""
-        return LazyMaps(len(self), partial(self._read, _LABELS))
+        return LazyMaps(len(self), partial(self._read, LABELS))
 
     @property
     def has_objects(self) -> bool:
@@ -221,7 +225,7 @@ class Results:
         name = _file_name(0, _HAIR, position)
         return self._decode(name) if name in self._files else None
 
-    def at_step(self, number: int | None) -> Results:
+    def at_step(self, number: int | None) -> Self:
         """Return the results after so many corrections, for reading while these are open; None for all."""
         if number is None:
             return self
@@ -229,7 +233,7 @@ class Results:
         view.steps, view.undone, view._close = self.steps[: number + 1], [], lambda: None
         return view
 
-    def without_steps(self, numbers: Collection[int]) -> Results:
+    def without_steps(self, numbers: Collection[int]) -> Self:
         """Return the results without the patches of some steps in their maps and labels, for reading."""
         view = copy.copy(self)
         view._skipped, view._close = self._skipped.union(numbers), lambda: None
@@ -288,7 +292,7 @@ class Results:
 
     def store_labels(self, position: int, labels: NDArray[np.uint8]) -> None:
         """Give a frame its labels, before the objects are known."""
-        self._files.write(_file_name(0, _LABELS, position), encode_image(labels))
+        self._files.write(_file_name(0, LABELS, position), encode_image(labels))
 
     def store_hair(self, position: int, hair: NDArray[np.uint8]) -> None:
         """Give a frame its map of hair, before any correction."""
@@ -316,7 +320,7 @@ class Results:
         """Replace the maps and the labels of a frame in the last step, which has no patches."""
         step = self.steps[-1] if self.steps else Step()
         if labels is not None:  # results without objects have none
-            self._files.write(_file_name(step.folder, _LABELS, position), encode_image(labels))
+            self._files.write(_file_name(step.folder, LABELS, position), encode_image(labels))
             step.is_described = False
         self._store_maps(step.folder, position, values, main_values)
 
@@ -331,7 +335,7 @@ class Results:
             step.is_described = False
 
     def store_steps(self) -> None:
-        """Store `steps` and `undone` as they are now."""
+        """Store `steps`, `undone` and `deleted` as they are now."""
         self._files.write(_STATE, self._format_state())
 
     def remove_files(self, step: Step) -> None:
@@ -355,11 +359,14 @@ class Results:
         return _file_name(folder, kind, position)
 
     def _read(self, kind: str, position: int) -> NDArray[np.uint8]:
-        plane = self._decode(self._find(kind, position))
+        plane = self._read_unpatched(kind, position)
         for number, step in enumerate(self.steps):
             if step.has_patches and number not in self._skipped and (patch := self.read_patch(number, position)):
-                plane = patch.apply_to_labels(plane) if kind == _LABELS else patch.apply_to_map(plane)
+                plane = patch.apply_to_labels(plane) if kind == LABELS else patch.apply_to_map(plane)
         return plane
+
+    def _read_unpatched(self, kind: str, position: int) -> NDArray[np.uint8]:
+        return self._decode(self._find(kind, position))
 
     def _decode(self, name: str) -> NDArray[np.uint8]:
         return decode_gray(self._read_file(name), str(self._files.root / name))
@@ -378,8 +385,9 @@ class Results:
         renumbered = copy.copy(self)
         steps = [replace(step, folder=number) for number, step in enumerate(self._list_steps())]
         renumbered.steps, renumbered.undone = steps[: len(self.steps)], steps[len(self.steps) :]
+        renumbered.deleted = []
         for number, step in enumerate(self._list_steps()):
-            kinds = [_PATCHES] if step.has_patches else [_MAPS, _MAIN, _LABELS, _HAIR]
+            kinds = [_PATCHES] if step.has_patches else [_MAPS, _MAIN, LABELS, _HAIR]
             for position, kind in product(self.changed_positions(number), kinds):
                 if (name := _file_name(step.folder, kind, position)) in self._files:
                     yield _file_name(number, kind, position), self._read_file(name)
@@ -390,7 +398,7 @@ class Results:
     def _read_frames(self, start: int, new_start: int) -> Iterator[tuple[str, bytes]]:
         """Yield the name and content of the first step's files from `start` on; the names count from `new_start`."""
         for number, position in enumerate(range(start, len(self)), new_start):
-            for kind in _MAIN, _LABELS, _HAIR, _MAPS:
+            for kind in _MAIN, LABELS, _HAIR, _MAPS:
                 if (name := _file_name(0, kind, position)) in self._files:
                     yield _file_name(0, kind, number), self._read_file(name)
 
@@ -412,6 +420,8 @@ class Results:
         state["edges"] = "tracked" if self.is_tracked else "network"
         if self.origin is not Origin.CUTOUT:
             state["origin"] = self.origin
+        if self.deleted:
+            state["deleted"] = [step.to_dict() for step in self.deleted]
         if self.searched_names:
             state["searched"] = sorted(self.searched_names)
         return json.dumps(state).encode()

@@ -36,8 +36,8 @@ export class CorrectionBars {
   }
 
   /** Show the corrections of a video. `listed` is the server's last list of them; `shots` have their first and last frames. */
-  show({ corrections, listed, shots, frameCount, hides }) {
-    Object.assign(this, { shots, frameCount, hides });
+  show({ corrections, listed, shots, frameCount }) {
+    Object.assign(this, { shots, frameCount });
     const earlier = [...this.bars]; // a bar stays, with its focus and a begun drag
     this.bars = corrections.map((correction, place) => {
       const key = toKey(correction);
@@ -203,8 +203,8 @@ export class CorrectionBars {
   }
 
   /** Return the number of a correction with the name of its tool. */
-  #name({ number, correction: { brush, box, mask, add, remove, select, number: id } }) {
-    const [adding, removing] = this.hides ? ["Cover", "Uncover"] : ["Add", "Remove"];
+  #name({ number, correction: { brush, box, mask, add, remove, select, number: id, for_cover: isForCover } }) {
+    const [adding, removing] = isForCover ? ["Cover", "Uncover"] : ["Add", "Remove"];
     if (brush) return `${number} ${brush.erase ? "Eraser" : "Brush"}`;
     if (box || mask) return `${number} ${box ? "Box" : "Mask"}`;
     if (add) return `${number} ${select && !id ? "Choice" : adding}`;

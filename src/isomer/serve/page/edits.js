@@ -9,7 +9,7 @@ export class Edits {
   /**
    * `objects` is the `ObjectList`; `onState()` is called when there is news.
    *
-   * A click is `{ tool, frame, range, point, isOnObject }`. Once it is examined, it has the `id` of the object at its point,
+   * A click is `{ tool, frame, range, point, isOnObject }`. Once it is examined, it has `hide` if it is for a cover, the `id` of the object at its point,
    * the outlines of its `meanings`, and the number of the chosen `meaning`.
    */
   constructor({ job, history, objects, signal, onState }) {
@@ -25,13 +25,15 @@ export class Edits {
   }
 
   /** Send a correction. */
-  correct(correction) {
+  correct(marks) {
+    const correction = { ...marks, for_cover: this.objects.hides };
     const covers = this.objects.hides && (correction.box || (correction.brush && !correction.brush.erase));
     this.#make(correction, () => (covers ? this.#addObject(correction) : this.history.add(correction)));
   }
 
   /** Make a click. A second one on the same place replaces the first by its next meaning, if there are several. */
-  click(click) {
+  click(place) {
+    const click = { ...place, hide: this.objects.hides }; // the look may change before its turn comes
     if (this.job.state !== "done") return this.correct(toCorrection(click)); // its objects have no IDs yet
     this.#make(toCorrection(click), async () => {
       const meant = (await this.#takeBack(click)) ?? this.#recall(click);
@@ -41,7 +43,8 @@ export class Edits {
   }
 
   /** Return a click that is not made yet with its meanings, or nothing if it would repeat the last one. */
-  async examine(click) {
+  async examine(place) {
+    const click = { ...place, hide: this.objects.hides };
     if (isSamePlace(this.repeatable, click)) return null;
     if (!this.#recall(click).meanings) {
       const { revision } = this.history;
@@ -59,7 +62,7 @@ export class Edits {
   #recall(click) {
     const { aimed } = this;
     const isKnown = isSamePlace(aimed, click) && aimed.isOnObject === click.isOnObject && aimed.revision === this.history.revision;
-    return isKnown ? Object.assign(aimed, { range: click.range }) : click;
+    return isKnown && aimed.hide === click.hide ? Object.assign(aimed, { range: click.range }) : click;
   }
 
   /** If a click repeats one with several meanings, undo that and return it with the next. */
@@ -74,12 +77,12 @@ export class Edits {
   }
 
   async #findMeanings(click) {
-    const { tool, frame, point: [x, y], isOnObject } = click;
+    const { tool, frame, point: [x, y], isOnObject, hide } = click;
     const id = tool === "remove" ? null : await this.#findObject(click);
     const hasNone = tool === "add" ? isOnObject : tool !== "remove" && (this.#isWhole(id, click) || (tool === "select" && id === null));
     if (hasNone) return { id, meanings: [] };
     const select = !changesPart(click) || this.#isLeftOut(id, click);
-    return { id, ...(await this.#get("corrections/meanings", { frame, x, y, remove: tool === "remove", select })) };
+    return { id, ...(await this.#get("corrections/meanings", { frame, x, y, remove: tool === "remove", select, hide })) };
   }
 
   /** Add or remove what is at the point, as the tool says. */
@@ -103,7 +106,7 @@ export class Edits {
     let step = { dropped: history.dropped };
     if (id === null && tool === "select") return showNotice(NO_OBJECT);
     if (!this.#isWhole(id, click)) {
-      step = await history.add({ frame, add: [point], select: true, meaning });
+      step = await history.add({ frame, add: [point], select: true, meaning, for_cover: click.hide });
       click.hasSplit = true; // so do its other meanings, although the list of objects has changed meanwhile
       id = (await this.#findObject(click).catch(() => null)) ?? id;
     }
@@ -158,8 +161,8 @@ export class Edits {
     return step;
   }
 
-  async #findObject({ frame, point: [x, y] }) {
-    return (await this.#get("objects/at", { frame, x, y })).number;
+  async #findObject({ frame, point: [x, y], hide }) {
+    return (await this.#get("objects/at", { frame, x, y, hide })).number;
   }
 
   async #get(path, parameters) {
@@ -186,7 +189,7 @@ export function removes({ tool, isOnObject }) {
 }
 
 function toCorrection(click) {
-  return { frame: click.frame, [removes(click) ? "remove" : "add"]: [click.point], meaning: click.meaning, ...click.range };
+  return { frame: click.frame, [removes(click) ? "remove" : "add"]: [click.point], meaning: click.meaning, for_cover: click.hide, ...click.range };
 }
 
 function isSamePlace(click, other) {

@@ -156,9 +156,10 @@ export class History {
     await this.#checkCurrent();
     const { corrections, undone } = this.job;
     if (step.correction) {
-      const isKept = JSON.stringify(undone[0]) === JSON.stringify(step.correction); // then it needs no tracking
-      await (isKept ? this.#send("/redo", "POST") : this.#send("", "POST", step.correction));
-      Object.assign(step, { correction: null, number: this.job.corrections.length });
+      const number = Math.min(step.number ?? Infinity, corrections.length + 1);
+      const isNext = number > corrections.length && JSON.stringify(undone[0]) === JSON.stringify(step.correction);
+      await (isNext ? this.#send("/redo", "POST") : this.#send(`/${number}/restore`, "POST", step.correction));
+      Object.assign(step, { correction: null, number });
       return true;
     }
     const isMeant = (correction) => correction && (step.key === null || toKey(correction) === step.key);
@@ -170,7 +171,7 @@ export class History {
       step.range = { start: correction.start ?? null, end: correction.end ?? null };
     } else {
       await this.#send(number === corrections.length ? "/last" : `/${number}`, "DELETE");
-      Object.assign(step, { correction, key: toKey(correction) });
+      Object.assign(step, { correction, key: toKey(correction), number });
     }
     return true;
   }

@@ -12,7 +12,7 @@ from isomer.serve.jobs import Job, JobState
 from isomer.serve.routes.answers import Route, describe_body, describe_errors
 from isomer.serve.routes.corrections import RangeRequest, describe_correction, receive_correction, receive_range
 from isomer.serve.routes.job_routes import find_finished_job, find_job
-from isomer.serve.routes.result_routes import Coordinate
+from isomer.serve.routes.result_routes import Coordinate, Hides
 from isomer.serve.workers.edit_tasks import Outline
 from isomer.serve.workers.result_tasks import SHEET
 
@@ -61,11 +61,10 @@ def create_correction_router(queue: JobQueue) -> APIRouter:
             await queue.results.find_folder(find_finished_job(queue, job_id))  # before its corrections change
         return job
 
-    @router.post(
-        "",
-        status_code=status.HTTP_201_CREATED,
-        openapi_extra=describe_body("application/json", describe_correction()),
-        responses=describe_errors(
+    takes_correction: dict[str, Any] = {
+        "status_code": status.HTTP_201_CREATED,
+        "openapi_extra": describe_body("application/json", describe_correction()),
+        "responses": describe_errors(
             {
                 400: "not JSON, or cut short",
                 409: "the frame is not segmented yet",
@@ -74,13 +73,24 @@ def create_correction_router(queue: JobQueue) -> APIRouter:
                 507: "the storage is full",
             }
         ),
-    )
+    }
+
+    @router.post("", **takes_correction)
     async def correct(job_id: str, request: Request) -> Job:
         """Correct the object in one frame. Objects, preview and results then follow the correction."""
         find_job(queue, job_id)
         correction = await receive_correction(request, queue.limits)
         job = await find(job_id)
         await queue.editor.add(job, correction)
+        return job
+
+    @router.post("/{number:int}/restore", **takes_correction)
+    async def restore(job_id: str, number: int, request: Request) -> Job:
+        """Put a deleted correction back, so that it has a number from 1. It changes what it has changed before."""
+        find_job(queue, job_id)
+        correction = await receive_correction(request, queue.limits)
+        job = await find(job_id)
+        await queue.editor.restore(job, number, correction)
         return job
 
     @router.delete("/last", responses=describe_errors({409: "the job has no correction"}))
@@ -148,11 +158,12 @@ def create_correction_router(queue: JobQueue) -> APIRouter:
         y: Coordinate = 0.5,
         remove: bool = False,
         select: bool = False,
+        hide: Hides = False,
     ) -> Meanings:
         """Get the outlines of what a point to add, to remove or to select may mean. Nothing changes."""
         find_finished_job(queue, job_id).check_frame(frame)
         job = await find(job_id)
-        return Meanings(meanings=await queue.editor.outline_meanings(job, frame, (x, y), remove, select))
+        return Meanings(meanings=await queue.editor.outline_meanings(job, frame, (x, y), remove, select, hide))
 
     @router.get("/progress")
     async def spread(job_id: str) -> CorrectionProgress:

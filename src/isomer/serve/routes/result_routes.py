@@ -233,11 +233,13 @@ def create_result_router(queue: JobQueue) -> APIRouter:
         return FileResponse(await queue.results.get(find(job_id), OBJECTS, values), media_type="application/json")
 
     @router.get("/objects/at")
-    async def object_at(job_id: str, frame: int = 0, x: Coordinate = 0.5, y: Coordinate = 0.5) -> ObjectAtPoint:
+    async def object_at(
+        job_id: str, frame: int = 0, x: Coordinate = 0.5, y: Coordinate = 0.5, hide: Hides = False
+    ) -> ObjectAtPoint:
         """Get the object at a point of a frame as it is now, without waiting for corrections to spread."""
         job = find(job_id)
         job.check_frame(frame)
-        return ObjectAtPoint(number=await queue.render(job, frame_tasks.find_object, frame, (x, y)))
+        return ObjectAtPoint(number=await queue.render(job, frame_tasks.find_object, frame, (x, y), hide))
 
     @router.get("/project", response_class=FileResponse)
     async def project(job_id: str, values: dict[str, Any] = project_options) -> Any:

@@ -25,7 +25,7 @@ from isomer.pipeline import identify_objects
 from isomer.pipeline.editing import applying
 from isomer.pipeline.editing.session import Session
 from isomer.pipeline.results import Results
-from isomer.pipeline.results.history import has_listed
+from isomer.pipeline.results.history import has_listed, restore_step
 from isomer.pipeline.results.job import job_results
 from isomer.serve.options import Limits
 from isomer.serve.workers.preview import encode_picture, reduce_frame, start_rendering
@@ -70,8 +70,8 @@ class _Editing:
             return
         self.preparing = None
         self.warnings.clear()
-        for correction in listed[self.session.keep_only(listed) :]:
-            self.session.add(correction)
+        for number in self.session.keep_only(listed):
+            self.session.insert(number, listed[number - 1])
 
 
 _editings: dict[Path, _Editing] = {}  # by the folder of the job; the one that was used last is the last
@@ -80,6 +80,11 @@ _editings: dict[Path, _Editing] = {}  # by the folder of the job; the one that w
 def apply(job: EditedJob) -> None:
     """Apply the corrections of a finished job to their own frames; `track` changes the others."""
     _run(job, lambda _: None)
+
+
+def restore(job: EditedJob, number: int, correction: dict[str, Any]) -> None:
+    """Put the step of a deleted correction back, before the record lists it. If it is gone, `apply` makes a new one."""
+    _run(job, lambda editing: restore_step(editing.session.results, number, Correction.from_dict(correction)))
 
 
 def track(job: EditedJob) -> tuple[list[int], int | None, str | None]:
@@ -124,9 +129,12 @@ def prepare(job: EditedJob, position: int) -> bool:
     return _run(job, step)
 
 
-def outline_meanings(job: EditedJob, position: int, point: Point, remove: bool, select: bool) -> list[Outline]:
+def outline_meanings(
+    job: EditedJob, position: int, point: Point, remove: bool, select: bool, for_cover: bool
+) -> list[Outline]:
     """Return the outlines of the things that a click may mean, the likeliest first."""
-    masks = _run(job, lambda editing: editing.session.list_meanings(position, *point, remove=remove, select=select))
+    kinds = {"remove": remove, "select": select, "for_cover": for_cover}
+    masks = _run(job, lambda editing: editing.session.list_meanings(position, *point, **kinds))
     return [_trace(mask) for mask in masks]
 
 

@@ -23,6 +23,7 @@ from isomer.options import VideoOptions
 from isomer.pipeline.editing.layers import Layers
 from isomer.pipeline.outputs import refine_results, select_maps
 from isomer.pipeline.results import Results
+from isomer.pipeline.results.cover_results import CoverResults
 from isomer.pipeline.results.job import job_results
 from isomer.serve.options import Limits
 from isomer.serve.workers.preview import encode_picture, open_preview, preview_size, read_preview_frame, start_rendering
@@ -106,9 +107,10 @@ def _place_title(source: Source, results: Results, options: VideoOptions) -> Tit
     return render_options.title
 
 
-def find_object(folder: Path, limits: Limits, position: int, point: Point) -> int | None:
+def find_object(folder: Path, limits: Limits, position: int, point: Point, is_for_cover: bool) -> int | None:
     """Return the ID of the object whose mask has a point, or None."""
     results = Results.open(job_results(folder))
+    results = CoverResults(results) if is_for_cover else results
     shape = results.maps[position].shape
     layers, cell = Layers(results, position, shape), cell_at(point, shape)
     return int(layers.owners[cell] * layers.mask[cell]) or None

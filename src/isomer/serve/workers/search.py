@@ -4,7 +4,7 @@ import hashlib
 from pathlib import Path
 
 from isomer.options import VideoOptions
-from isomer.pipeline.hiding.objects import lacks_search
+from isomer.pipeline.hiding.objects import lacks_search, view_results
 from isomer.pipeline.hiding.search import add_missed, list_missed, search_video
 from isomer.pipeline.results import Results
 from isomer.pipeline.results.job import job_results
@@ -48,7 +48,7 @@ def store_search(folder: Path, options: VideoOptions, limits: Limits) -> None:
 
 
 def _open_searched(folder: Path, options: VideoOptions) -> Results:
-    results = Results.open(job_results(folder))
+    results = view_results(Results.open(job_results(folder)), options)
     if lacks_search(results, options) and (path := _locate_search(folder, options)).exists():
         return results.with_search(Results.open(path))
     return results
