@@ -47,7 +47,7 @@ REQUEST_OPTIONS = {
     "crop",
     "invert",
 }
-REQUEST_OPTIONS |= set(get_options(LayerOptions))
+REQUEST_OPTIONS |= set(get_options(LayerOptions)) | {"aspect", "frame", "frame_type"}
 REQUEST_OPTIONS |= set(get_options(MaskAdjustments)) - {"threshold"}
 # The required arguments of each command, and the options that it does not have.
 COMMANDS = {
@@ -58,7 +58,7 @@ COMMANDS = {
     "live": (
         ["clip.mp4"],
         {"max_step", "key_interval", "smoothing", "batch", "ahead", "stride", "audio", "keep", "drop"}
-        | {"names", "tracking", "sticker", "sticker_side", "sticker_for", "reuse"},
+        | {"names", "tracking", "aspect", "frame", "frame_type", "sticker", "sticker_side", "sticker_for", "reuse"},
     ),
     "serve": ([], REQUEST_OPTIONS | {"reuse"}),
     "demo": ([], REQUEST_OPTIONS | {"reuse"}),

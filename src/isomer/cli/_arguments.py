@@ -23,7 +23,7 @@ TRAINING = ("train", "torch", "safetensors", "lightning_fabric", "pydantic", "ya
 """Extra and packages that the commands for training need."""
 
 HELP_GROUPS: Mapping[str, Collection[str]] = {
-    "Output": ("formats", "start", "end", "stride", "fps", "audio"),
+    "Output": ("formats", "aspect", "frame", "frame_type", "start", "end", "stride", "fps", "audio"),
     "Object": ("crop", "bars", "threshold", "objects", "names", "keep", "drop", "commercial"),
     "Edges and background": (
         *("edges", "fill_holes", "min_area", "grow", "shrink", "feather"),

@@ -61,8 +61,8 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     )
     add_overwrite_argument(output)
     # Selecting an object and cropping to it need the whole video, and frames are dropped as necessary.
-    stickers = "sticker", "sticker_side", "sticker_for"
-    without = (*_WAITING_OPTIONS, "stride", "audio", "names", "keep", "drop", "reuse", *stickers)
+    crops = "sticker", "sticker_side", "sticker_for", "aspect"
+    without = (*_WAITING_OPTIONS, "stride", "audio", "names", "keep", "drop", "reuse", *crops, "frame", "frame_type")
     texts = {"objects": "give each object an ID of its own"}
     add_options(parser, VideoOptions, without=without, defaults={"quality": "fast"}, texts=texts)
 

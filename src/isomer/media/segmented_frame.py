@@ -12,7 +12,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from isomer.errors import MissingPackageError
-from isomer.masks import probability_to_uint8
+from isomer.masks import Window, probability_to_uint8
 from isomer.media.frame import Frame
 from isomer.media.labels import LabelMap, object_ids
 from isomer.media.lazy import lazy_field
@@ -35,6 +35,7 @@ class SegmentedFrame(Frame):
         names: Name of each object ID of `label_map` that has one, such as `{1: "person"}`.
         starts_shot: Whether it is the first frame of the video, or the first after a cut.
         shown: Alpha of those who stay uncovered in an output that hides the objects, uint8 [H, W]; None for nobody.
+        viewport: Rows and columns that outputs of another shape show, two slices; None for the whole frame.
     """
 
     probability: NDArray[np.float32] = field(repr=False)
@@ -43,6 +44,7 @@ class SegmentedFrame(Frame):
     names: Mapping[int, str] = field(default_factory=dict, repr=False)
     starts_shot: bool = field(default=False, repr=False)
     shown: NDArray[np.uint8] | None = field(default=None, repr=False)
+    viewport: Window | None = field(default=None, repr=False)
 
     @classmethod
     def from_frame(

@@ -19,7 +19,7 @@ from isomer.options.object_selector import list_names, parse_selector, parse_tim
 from isomer.options.option_group import DefaultNumber, DefaultText, OptionGroup, get_options, is_given, option
 from isomer.options.presets import QUALITY_PRESETS, FlowEstimator, QualityPreset
 from isomer.options.spelling import spell_words
-from isomer.options.values import parse_crop, parse_fps
+from isomer.options.values import parse_aspect, parse_crop, parse_fps
 from isomer.weights import FREE_LICENSES
 from isomer.weights.metadata import describe_model
 
@@ -33,6 +33,7 @@ PRECISIONS = ("auto", "int8", "float")
 FLOWS = ("dis", "raft")
 FITS = ("cover", "contain", "stretch")
 EDGES = ("map", "refined", "matte")
+FRAME_TYPES = ("png", "jpg", "webp", "tiff")
 _MAX_HELD = 1024  # largest number of frames that an option keeps in memory
 _MAX_REACH = 100  # largest number of pixels by which a mask grows, shrinks or is softened
 
@@ -282,6 +283,19 @@ class VideoOptions(LayerOptions, MaskAdjustments, SegmenterOptions):
         metavar="T",
         parse=parse_time,
     )
+    frame: str | int | None = option(
+        None,
+        "write only the frame at a time (2.5s) or an index (60), as an image",
+        kind=str,
+        metavar="T",
+        parse=parse_time,
+    )
+    frame_type: str | None = option(
+        None, "type of that image", kind=str, choices=FRAME_TYPES, metavar="TYPE", default_text="by its name, or png"
+    )
+    aspect: str | float | None = option(
+        None, "crop to a shape such as 9:16, and follow the object", kind=str, metavar="W:H", parse=parse_aspect
+    )
     fps: str | float | None = option(
         None, "frame rate of images or of raw video", kind=str, metavar="N", parse=parse_fps, spell=spell_words
     )
@@ -299,7 +313,11 @@ class VideoOptions(LayerOptions, MaskAdjustments, SegmenterOptions):
             shown = value if isinstance(value, (str, Path)) else type(value).__name__
             problem = "no license that allows paid work was found in it; check it, or leave out commercial=True"
             raise ArgumentError(name, shown, problem)
+        if self.aspect is not None and self.is_sticker:
+            raise ArgumentError("aspect", self.aspect, "a sticker is cropped to its object; leave it out")
         if messenger := self.messenger:
+            if self.frame is not None:
+                raise ArgumentError("frame", self.frame, f"that sticker is a video; use sticker_side={messenger.side}")
             if self.formats is VideoOptions.formats:
                 object.__setattr__(self, "formats", (messenger.format,))  # the class is frozen
             if other := next((name for name in self.formats if name != messenger.format), None):
@@ -344,7 +362,7 @@ class VideoOptions(LayerOptions, MaskAdjustments, SegmenterOptions):
     @property
     def needs_all_frames(self) -> bool:
         """Whether all frames have to be segmented before the first one is written."""
-        return self.needs_ids or self.hiding is not None
+        return self.needs_ids or any(value is not None for value in (self.hiding, self.aspect, self.frame))
 
     @property
     def uses_detector(self) -> bool:

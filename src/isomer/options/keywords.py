@@ -93,6 +93,9 @@ class VideoKeywords(SegmenterKeywords, LayerKeywords, total=False):
     max_pixels: int
     start: str | int | None
     end: str | int | None
+    frame: str | int | None
+    frame_type: str | None
+    aspect: str | float | None
     fps: str | float | None
     reuse: bool
 

@@ -18,7 +18,7 @@ _NETWORK_KEYS = {*vars(QualityPreset()), *_REMOVED_KEYS, "quality"}  # whose val
 
 _EARLIER_DEFAULTS: dict[str, object] = {"edges": "map", "audio": False, "bars": False}
 """What versions did that lacked these options, where it differs from today's default."""
-_LATER_OPTIONS = tuple(get_options(LayerOptions))  # without which all outputs were written whose file lacks them
+_LATER_OPTIONS = (*get_options(LayerOptions), "aspect", "frame")  # which no output has whose file lacks them
 
 
 def output_settings(options: VideoOptions, group: type[OptionGroup], without: Collection[str]) -> dict[str, Any]:
@@ -61,7 +61,7 @@ def resume_options[AnyOptions: VideoOptions](
     if settings.keys() - {_KEYS.get(name, name) for name in names} - {*other_keys, *_REMOVED_KEYS, stored_format.key}:
         raise made_later(path)
     for name in _LATER_OPTIONS:
-        if name not in settings and (given := getattr(options, name)):
+        if name not in settings and (given := getattr(options, name)) != getattr(VideoOptions, name):
             raise InputError(f"{path.parent}: contains a batch without {name}={given}; use another folder")
     earlier: dict[str, Any] = {}
     for name, default in _EARLIER_DEFAULTS.items():

@@ -1,7 +1,9 @@
-"""Frame rates and parts of a frame as users type them."""
+"""Frame rates, ratios and parts of a frame as users type them."""
 
 from __future__ import annotations
 
+import re
+import unicodedata
 from fractions import Fraction
 from typing import TYPE_CHECKING
 
@@ -58,3 +60,18 @@ def check_window(option: str, window: Window, size: tuple[int, int]) -> None:
     if rows.stop > height or columns.stop > width:
         requested = f"{columns.start},{rows.start},{columns.stop - columns.start},{rows.stop - rows.start}"
         raise ArgumentError(option, requested, f"must be inside the frame, which has {width}x{height} pixels")
+
+
+def parse_aspect(text: str) -> float:
+    """Parse the ratio of width to height, such as 9:16, 2.39:1 or 1.85; ValueError says what it must be."""
+    sides = re.split("[:/x\N{MULTIPLICATION SIGN}]", unicodedata.normalize("NFKC", text).lower())
+    is_ambiguous = re.fullmatch(r"\s*([3-9]|\d\d),\s*\d+\s*", text)  # 9,16 is no 9.16
+    try:
+        width, height = (float(side.replace(",", ".")) for side in (sides if len(sides) > 1 else [*sides, "1"]))
+    except ValueError:
+        width = height = 0
+    if is_ambiguous or not (width > 0 and height > 0):
+        raise ValueError("must be WIDTH:HEIGHT, such as 9:16 or 1:1")
+    if not 0.1 <= width / height <= 10:
+        raise ValueError("must be 1:10 to 10:1")
+    return width / height

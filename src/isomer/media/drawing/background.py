@@ -231,6 +231,10 @@ class LensBackground(Background):
         """See `Background.in_color_space`."""
         return replace(self, color_space=color_space)
 
+    def as_cover(self, thickness: float, size: Size) -> Background:
+        """Return the lens of a frame of a size. It hides nothing, but a part of that frame needs its radius."""
+        return replace(self, radius=self.radius or max(1, min(size[0] * float(self.aspect), size[1]) / _LENS_FRACTION))
+
     def _choose_grid(self, alpha: NDArray[np.uint8]) -> tuple[Size, float]:
         width, height = alpha.shape[1] * float(self.aspect), alpha.shape[0]
         return choose_grid(width, height, self.radius or max(1, min(width, height) / _LENS_FRACTION))

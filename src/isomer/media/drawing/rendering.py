@@ -162,9 +162,9 @@ def render_probabilities(frame: SegmentedFrame, options: RenderOptions) -> NDArr
 def _adjust_mask(mask: NDArray[np.uint8], frame: SegmentedFrame, options: RenderOptions) -> NDArray[np.uint8]:
     """Return a mask after the adjustments; it neither grows into bars nor shrinks away from them."""
     if frame.picture is None:
-        return _adjust(mask, options)
+        return adjust_alpha(mask, options)
     adjusted = np.array(mask, np.uint8)
-    adjusted[frame.picture] = _adjust(mask[frame.picture], options)
+    adjusted[frame.picture] = adjust_alpha(mask[frame.picture], options)
     return adjusted
 
 
@@ -283,7 +283,7 @@ def _within_input(alpha: NDArray[np.uint8], frame: SegmentedFrame) -> NDArray[np
 
 def _render_alpha(frame: SegmentedFrame, options: RenderOptions, hides_object: bool = False) -> NDArray[np.uint8]:
     """Return the alpha of the layer in front: the object or, inverted, its surroundings."""
-    alpha = _adjust(frame.alpha_values(options.threshold), options)
+    alpha = adjust_alpha(frame.alpha_values(options.threshold), options)
     if options.feather:
         softened = np.asarray(cv2.GaussianBlur(alpha, (0, 0), options.feather / 2), np.uint8)
         alpha = np.maximum(alpha, softened) if hides_object else softened  # which may lose thin parts
@@ -423,7 +423,7 @@ def _to_uint8(mask: NDArray[np.bool_]) -> NDArray[np.uint8]:
     return np.asarray(mask.view(np.uint8) * np.uint8(255), np.uint8)
 
 
-def _adjust(alpha: NDArray[np.uint8], options: RenderOptions) -> NDArray[np.uint8]:
+def adjust_alpha(alpha: NDArray[np.uint8], options: RenderOptions) -> NDArray[np.uint8]:
     """Return an alpha channel or mask, uint8 [H, W], after the adjustments; the same array if there are none.
 
     Pixels that are at least half opaque belong to the object. Others belong to the region that they touch.

@@ -104,6 +104,8 @@ class SampledFrames:
 
     def seek(self, index: int = 0, time: float = 0.0) -> Iterator[Frame]:
         """Return the selected frames from an index and a time on; see `seek_frames`."""
+        if time and not self._renumber and (shown := next(seek_frames(self._source, time=time), None)):
+            index = max(index, shown.index - self._stride)  # so that the frames before it need not be decoded
         skipped = max(0, index if self._renumber else index - self._first_index)
         first = self._first_index + math.ceil(skipped / self._stride) * self._stride
         return seek_frames(self._number(_sample(self._stride, self.fps, self._trim(first, 0.0))), time=time)

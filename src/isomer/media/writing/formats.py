@@ -9,7 +9,7 @@ from copy import copy
 from dataclasses import replace
 from functools import partial
 from pathlib import Path
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from isomer.errors import ArgumentError, ArgumentWarning, InputError, suggestion
 from isomer.media.annotations.coco import COCOWriter, PolygonWriter, YouTubeVISWriter
@@ -35,6 +35,7 @@ from isomer.media.drawing.rendering import (
     render_planes,
     render_probabilities,
 )
+from isomer.media.drawing.viewport import render_viewport
 from isomer.media.frame import Source, SourceView, get_tracks
 from isomer.media.images.files import IMAGE_SUFFIXES, encode_palette
 from isomer.media.reading.folder import list_images
@@ -340,9 +341,9 @@ def _check_pipe(pipe: Path, formats: Sequence[OutputFormat]) -> None:
 class OutputWriter:
     """An open output, the file or folder at `path`."""
 
-    def __init__(self, render: Renderer, writer: FrameWriter, options: RenderOptions) -> None:
+    def __init__(self, render: Renderer, writer: FrameWriter, options: RenderOptions, has_alpha: bool) -> None:
         self.path = writer.path
-        self._render = render
+        self._render, self._has_alpha = render, has_alpha
         self._writer = writer
         self._options = options
         self._start: float | None = None
@@ -360,14 +361,15 @@ class OutputWriter:
         if self._options.invert:  # the surroundings of a dog are no dog
             frame = frame.replace(names={})
         if self._options.aligner and frame.starts_shot:  # animations skip frames, but it must not miss a cut
-            render_matte(frame, self._options)
+            render_viewport(render_matte, True, frame, self._options)
         for finished in self._cover.add(frame) if self._cover else [frame]:
             self._write(finished)
 
     @property
     def frames_to_check(self) -> list[int] | None:
         """Indices of the frames in which a hidden object may show; None if this output hides none."""
-        return self._cover.frames_to_check if self._cover else None
+        only_index = self._writer.only_index
+        return self._cover and [index for index in self._cover.frames_to_check if only_index in (None, index)]
 
     def flush(self) -> None:
         """Write the frames that wait for later ones; `open_outputs` does so in the end."""
@@ -375,10 +377,9 @@ class OutputWriter:
             self._write(frame)
 
     def _write(self, frame: SegmentedFrame) -> None:
-        if isinstance(self._writer, VideoWriter) and self._writer.takes_planes:
-            self._writer.write(frame, partial(render_planes, self._render, frame, self._options))
-        else:
-            self._writer.write(frame, partial(self._render, frame, self._options))
+        takes_planes = isinstance(self._writer, VideoWriter) and self._writer.takes_planes
+        render: Any = partial(render_planes, self._render) if takes_planes else self._render
+        self._writer.write(frame, partial(render_viewport, render, self._has_alpha, frame, self._options))
 
 
 @contextmanager
@@ -415,7 +416,7 @@ def open_outputs(
             if options.messenger:
                 open_writer = partial(MessengerWriter, messenger=options.messenger)
             writer = resources.enter_context(open_writer(Path(path), source, transaction))
-            writers.append(OutputWriter(render, writer, options))
+            writers.append(OutputWriter(render, writer, options, output.has_alpha))
         yield writers
         for output_writer in writers:
             output_writer.flush()
@@ -431,7 +432,7 @@ def check_layers(options: RenderOptions, outputs: Sequence[OutputFormat]) -> Non
         if getattr(options, name) and not any(output.shows_layers for output in outputs):
             raise ArgumentError(name, "", "no chosen format shows it; add a cutout or a composite")
     background, showing = options.background, [output for output in outputs if output.shows_background]
-    if background == TransparentBackground() and not all(output.is_folder for output in showing):
+    if background == TransparentBackground() and any(output.suffix.endswith(".mp4") for output in showing):
         raise ArgumentError("background", "transparent", "videos of this format have no alpha; use cutout")
     if options.placement:
         name = "object_place" if options.placement.scale == 1 else "object_size"
@@ -456,6 +457,7 @@ def warn_unused_options(options: VideoOptions, outputs: Sequence[OutputFormat]) 
         "edges": (not has_alpha and options.edges == "matte", formats, "cutouts or composites"),
         "untouched": (not any(output.shows_boxes for output in outputs), formats, "composites"),
         "fit": (not has_background_file, "this background", "an image or a video"),
+        "frame_type": (options.frame is None, formats, "frame=T"),
     }
     unused |= {name: (not has_masks, formats, "masks") for name in get_options(MaskAdjustments) if name != "feather"}
     for name, (is_unused, target, remedy) in unused.items():

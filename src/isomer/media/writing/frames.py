@@ -60,7 +60,7 @@ def write_all(
             frames = _count_first_pass(frames)
         _plan_writing(source, len(outputs), options)
         if options.is_sticker:
-            _try_outputs(outputs, source, options)
+            try_outputs(outputs, source, options)
             with closing(frames):  # a sticker for a messenger may end before them
                 source, frames, options = crop_to_sticker(frames, source, images, options)
             advance(WRITING, 0, source.count)
@@ -88,10 +88,11 @@ def _count_first_pass(frames: Generator[SegmentedFrame]) -> Generator[SegmentedF
         yield from count_items(REFINING, frames)
 
 
-def _try_outputs(outputs: Sequence[tuple[OutputFormat, Path]], source: Source, options: RenderOptions) -> None:
-    """Open and discard the outputs of a sticker, so that their errors come before the work that finds its size."""
+def try_outputs(outputs: Sequence[tuple[OutputFormat, Path]], source: Source, options: RenderOptions) -> None:
+    """Open and discard outputs, so that their errors come before the work that they have to wait for."""
     check_layers(options, [output for output, _ in outputs])
-    fit_window(PixelBox(0, 0, *source.size), source, options)
+    if options.is_sticker:
+        fit_window(PixelBox(0, 0, *source.size), source, options)
     if not any(is_output_pipe(path) for _, path in outputs):
         with warnings.catch_warnings(), suppress(GeneratorExit):
             warnings.simplefilter("ignore")

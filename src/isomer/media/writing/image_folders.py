@@ -11,6 +11,7 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
+from isomer.masks import WHOLE
 from isomer.media.frame import Frame, Pixels, Source, get_source_color_space, pixel_aspect
 from isomer.media.images import exr, png, tiff
 from isomer.media.images.color import linear_light
@@ -87,7 +88,7 @@ class EXRFolderWriter(ImageFolderWriter):
     def _write_image(self, frame: Frame, image: NDArray[Any]) -> None:
         light = linear_light(np.ascontiguousarray(image[..., :3]), get_source_color_space(self._source))
         if frame.load_highlights is not None:
-            light += frame.load_highlights()
+            light += frame.load_highlights()[getattr(frame, "viewport", None) or WHOLE]
         alpha = image[..., 3:].astype(np.float32) / np.iinfo(image.dtype).max
         super()._write_image(frame, np.concatenate((light * alpha, alpha), axis=2))
 

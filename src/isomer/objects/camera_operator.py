@@ -1,0 +1,121 @@
+"""Move a viewport over a shot as a calm camera operator would, who has seen the shot before.
+
+Each frame rates all positions of the viewport by what they cut off. Starting, moving and accelerating have costs too,
+and dynamic programming finds the cheapest path. Lengths are in *cells* of a grid along the axis of the movement.
+"""
+
+from collections.abc import Callable, Iterator, Mapping
+
+import cv2
+import numpy as np
+from numpy.typing import NDArray
+
+from isomer.masks import Mask, find_window, label_mask
+
+MAX_ACCELERATION = 3.0
+"""Limit of the viewport's acceleration, in its own lengths per second squared."""
+
+_MAX_SPEED = 2.5  # lengths of the viewport per second
+_STEP = 0.25  # seconds between two points of a path
+_SAMPLES = 3  # frames that are rated for each point
+_CELLS = 48  # along the viewport
+_MARGIN = 4  # cells at each end of the viewport, in which a part counts as more and more cut off
+_THICK = 0.35  # thickness from which a part may be a head and not a limb, as a fraction of its region's
+_HEAD_HEIGHT = 0.8  # of what is kept as the head, in radii of the largest circle in its region
+_MIN_AREA = 0.1  # of a region whose head counts, as a fraction of the largest one
+# Costs per second: of a lost head, of a lost body, of an object one length off center, of moving, of an acceleration
+# of one length per second squared. A start costs once.
+_HEAD_COST, _BODY_COST, _CENTER_COST, _MOVING_COST, _ACCELERATION_COST, _START_COST = 300, 100, 1, 1, 2, 2
+
+_Profile = NDArray[np.float64]  # a value for each cell, or for each position of the viewport
+
+
+def plan_path(
+    read_mask: Callable[[int], Mask], times: Mapping[int, float], ratio: float, lengths: float, axis: int
+) -> _Profile:
+    """Return the viewport's place in each frame of a shot, from 0 at the left or top to 1 at the other end.
+
+    Args:
+        read_mask: Returns the mask of the picture at a position, of any size.
+        times: Time of each frame in seconds, by position.
+        ratio: Width of the picture on the screen, divided by its height.
+        lengths: Length of the picture along the axis, in lengths of the viewport.
+        axis: 0 if the viewport moves left and right, 1 if it moves up and down.
+    """
+    if (travel := round(_CELLS * (lengths - 1))) < 1:
+        return np.full(len(times), 0.5)
+    along = _CELLS + travel
+    grid = (along, max(round(along / ratio), 1)) if axis == 0 else (max(round(along * ratio), 1), along)
+    # The path cannot move while a frame is held. It has a point before the first frame, and one after the last.
+    steps = 1 + np.r_[0, np.cumsum(np.minimum(np.diff(list(times.values())) / _STEP, 1))]
+    nearest = np.rint(steps).astype(int)
+    samples = np.unique(np.rint(steps * _SAMPLES), return_index=True)[1]
+    costs, positions, counts = np.zeros((nearest[-1] + 2, travel + 1)), list(times), np.bincount(nearest[samples])
+    for sample in samples:
+        if (mask := read_mask(positions[sample])).any():
+            cells = cv2.resize(mask.astype(np.float32), grid, interpolation=cv2.INTER_AREA)
+            costs[nearest[sample]] += _rate_positions(cells >= cells.max() / 2, axis) / counts[nearest[sample]]
+    costs += 1e-6 * np.linspace(-1, 1, costs.shape[1]) ** 2  # a shot without an object shows the middle
+    points = _find_cheapest_path(costs) / travel
+    # A quadratic B-spline has the acceleration of its points, rests where they do, and stays between them.
+    before, here, after, offset = points[nearest - 1], points[nearest], points[nearest + 1], steps - nearest
+    return np.asarray(here + ((before - here) * (0.5 - offset) ** 2 + (after - here) * (0.5 + offset) ** 2) / 2)
+
+
+def _rate_positions(mask: Mask, axis: int) -> _Profile:
+    """Return the cost per second of each position of the viewport in one frame."""
+    heads = list(_find_heads(mask))
+    # The power prefers one whole head to two halves.
+    gains = np.sum([weight * _measure_inside(head, axis) ** 4 for head, weight in heads], axis=0)
+    inside = _measure_inside(mask, axis)
+    tolerance = (1 - inside.max()) / 2  # the gestures of somebody who does not fit anyway are no reason to move
+    lost = np.maximum(inside.max() - inside - tolerance, 0)
+    center = np.average(np.arange(mask.shape[1 - axis]) + 0.5, weights=mask.sum(axis))
+    off_center = (np.arange(len(inside)) - center) / _CELLS + 0.5
+    return np.asarray(_HEAD_COST * (1 - gains / gains.max()) ** 2 + _BODY_COST * lost**2 + _CENTER_COST * off_center**2)
+
+
+def _find_heads(mask: Mask) -> Iterator[tuple[Mask, float]]:
+    """Yield the parts that matter most, with their weights: each top of a region, with and without its limbs."""
+    _, labels = label_mask(mask)
+    areas = np.bincount(labels[mask])
+    for label in np.flatnonzero(areas >= _MIN_AREA * areas.max()):
+        region = labels == label
+        depth = cv2.distanceTransform(np.pad(region, 1).view(np.uint8), cv2.DIST_L2, cv2.DIST_MASK_5)[1:-1, 1:-1]
+        disc = cv2.getStructuringElement(cv2.MORPH_ELLIPSE, (2 * int(_THICK * depth.max()) + 1,) * 2)
+        thick = cv2.morphologyEx(region.view(np.uint8), cv2.MORPH_OPEN, disc) > 0
+        for part, weight in (thick, 1.0), (region, 0.3):
+            top = part.copy()
+            top[find_window(part)[0].start + 1 + int(_HEAD_HEIGHT * depth.max()) :] = False
+            count, tops = label_mask(top)
+            for head in (tops == number for number in range(1, count)):
+                yield head, weight * areas[label] * head.sum() / top.sum()
+
+
+def _measure_inside(mask: Mask, axis: int) -> _Profile:
+    """Return the fraction of a mask that the viewport shows at each of its positions."""
+    weights = np.minimum((np.minimum(np.arange(_CELLS), np.arange(_CELLS)[::-1]) + 0.5) / _MARGIN, 1)
+    return np.asarray(np.convolve(mask.sum(axis), weights, "valid") / mask.sum())
+
+
+def _find_cheapest_path(costs: NDArray[np.float64]) -> NDArray[np.intp]:
+    """Return a position for each point of a path, given the costs per second of all positions, [points, positions]."""
+    limit = round(_MAX_SPEED * _CELLS * _STEP)
+    speeds, positions = np.arange(-limit, limit + 1)[:, None], np.arange(costs.shape[1])  # in cells per step
+    accelerations = (speeds - speeds.T) / _CELLS / _STEP**2  # [new speed, old speed]
+    changes = _STEP * (_ACCELERATION_COST * accelerations**2 + _MOVING_COST * (speeds != 0))
+    changes += _START_COST * ((speeds != 0) & (speeds * speeds.T <= 0))
+    changes[abs(accelerations) > MAX_ACCELERATION] = np.inf
+    origins = (positions - speeds).clip(0, positions[-1])
+    walls = np.where(origins == positions - speeds, 0, np.inf)
+    totals, choices = _START_COST * (speeds != 0) + np.zeros(origins.shape), []  # [speed, position]
+    for cost in costs[1:]:
+        candidates = totals.T + changes[:, None]  # [new speed, old position, old speed]
+        choices.append(candidates.argmin(2).astype(np.uint8))
+        totals = np.take_along_axis(candidates.min(2), origins, 1) + walls + _STEP * cost
+    speed, position = np.unravel_index(totals.argmin(), totals.shape)
+    path = [position]
+    for choice in reversed(choices):
+        path.append(origins[speed, path[-1]])
+        speed = choice[speed, path[-1]]
+    return np.array(path[::-1])
