@@ -14,6 +14,7 @@ import pytest
 from encoded_videos import encode, moving_images
 
 from isomer.media import OUTPUT_FORMATS, RenderOptions, SegmentedFrame, open_frames, open_output
+from isomer.media.frame import SourceView
 from isomer.media.reading.sampling import SampledFrames
 from isomer.options import VideoOptions
 
@@ -139,6 +140,17 @@ def test_each_speaker_keeps_its_channel(tmp_path: Path, suffix: str, layout: str
     tones = dict(zip(({"BL": "SL", "BR": "SR"}.get(name, name) for name in names), hear_tones(samples), strict=True))
     for tone, speaker in enumerate(layout.split("+"), start=1):
         assert tones[speaker] == [tone] or speaker == "LFE"  # which plays only bass
+
+
+def test_the_preview_of_the_page_has_one_track_that_browsers_play(tmp_path: Path) -> None:
+    source = open_frames(write_source(tmp_path / "clip.mkv", ["9 channels", "mono"], cues=CUES), audio=True)
+    view, path = SourceView(source, tracks=source.tracks.for_browsers()), tmp_path / "preview.mp4"
+    with open_output(OUTPUT_FORMATS["mask"], path, view) as writer:
+        for frame in source:
+            writer.write(SegmentedFrame.from_frame(frame, np.ones(frame.size[::-1], np.float32)))
+    with av.open(str(path)) as file:
+        assert [stream.type for stream in file.streams] == ["video", "audio"]
+    assert hear_tones(read_samples(path)[0]) == [[1], [2]]
 
 
 @pytest.mark.parametrize("suffix", FORMAT_BY_SUFFIX)

@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 import av
-from av import AudioFrame, AudioStream, Packet
+from av import AudioFrame, AudioLayout, AudioStream, Packet
 from av.container import InputContainer
 from av.stream import Disposition, Stream
 
@@ -18,6 +18,7 @@ from isomer.media.reading.demux import fraction, open_container, read_tag, selec
 from isomer.media.reading.timestamps import PacketTimestamps
 
 _MAX_TRIES = 64  # number of packets at the start that may fail to decode before an audio track is given up
+_MAX_BROWSER_CHANNELS = 8  # with more, Chromium does not even play the frames
 _LANGUAGE = re.compile(r"[a-z]{2,3}(-[A-Za-z]{2,4})?")  # a code, so that no other text passes as a language
 
 
@@ -38,6 +39,7 @@ class AudioTrack(Track):
 
     rate: int  # samples per second
     layout: str  # FFmpeg's name of its channels, such as "stereo" or "4 channels"
+    max_channels: int | None = None  # number of its first channels that are encoded; None for all
 
 
 class Chapter(NamedTuple):
@@ -71,10 +73,12 @@ class Tracks:
         audio = tuple(replace(track, title=None) for track in self.audio)
         return replace(self, audio=audio, subtitles=(), chapters=())
 
-    def only_default_audio(self) -> Tracks:
-        """Return the one audio track that players choose, and nothing else."""
-        defaults = [track for track in self.audio if track.disposition & Disposition.default]
-        return replace(self, audio=(*defaults, *self.audio)[:1]).without_text()
+    def for_browsers(self) -> Tracks:
+        """Return only the audio track that players choose, with two channels if a browser would refuse all of them."""
+        audio = [track for track in self.audio if track.disposition & Disposition.default] or self.audio
+        if audio and AudioLayout(audio[0].layout).nb_channels > _MAX_BROWSER_CHANNELS:
+            audio = [replace(audio[0], max_channels=2)]
+        return replace(self, audio=tuple(audio[:1])).without_text()
 
     def warn_once(self, problem: str) -> None:
         """Warn of a problem with the tracks, unless another output has."""

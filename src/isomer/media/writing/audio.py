@@ -90,7 +90,7 @@ def add_audio(
     is_rare = track.codec == "mp3" and track.rate < _MIN_MP3_RATE
     # AAC of broadcasts has its settings in its packets, and the header in a pipe cannot be completed later.
     lacks_header = is_piped and track.codec == "aac" and not source.cctx.extradata
-    if track.codec in audio_format.copied and not (is_rare or lacks_header):
+    if track.codec in audio_format.copied and not (is_rare or lacks_header or track.max_channels):
         return _AudioCopier(container, source, tracks, audio_format.may_precede)
     return _AudioEncoder(container, source, tracks, track, _choose_encoding(audio_format, track))
 
@@ -126,7 +126,7 @@ class _Encoding(NamedTuple):
 
 
 def _choose_encoding(audio_format: _AudioFormat, track: AudioTrack) -> _Encoding:
-    encoder, names = audio_format.encoder, _list_channels(track.layout)
+    encoder, names = audio_format.encoder, _list_channels(track.layout)[: track.max_channels]
     count, same_order = len(names), list(range(len(names)))
     # In FFmpeg 9.1, the other coders of AAC can loop forever where sound follows silence.
     options = {"aac_coder": "fast"} if encoder == "aac" else {}

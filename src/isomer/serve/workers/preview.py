@@ -132,7 +132,7 @@ def _create_format(source: Source, has_audio: bool = True) -> OutputFormat:
 
     def open_writer(path: Path, source: Source, transaction: FileTransaction) -> FrameWriter:
         tracks = get_tracks(source) if has_audio else None
-        audio = tracks and tracks.only_default_audio()
+        audio = tracks and tracks.for_browsers()
         preview = _PreviewSource(source.path, (width, 2 * height), source.fps, source.count, audio)
         return open_h264(path, preview, transaction, crf="22", g=str(_KEY_FRAME_INTERVAL), bf="0")
 
