@@ -28,6 +28,7 @@ from isomer.media.reading.video import VideoSource
 from isomer.options.object_selector import FrameReference, parse_time
 
 _TOLERANCE = 0.001  # seconds by which a frame may miss a time: many formats round time stamps to milliseconds
+_MIN_HOLD = 0.5  # seconds after the last frame's start, up to which a time names it without asking the video
 _MAX_SHIFT = 0.05
 """Seconds by which the start or end of an excerpt moves to that of a frame. A frame that is held longer is cut."""
 
@@ -186,6 +187,8 @@ def select_frames(source: FrameSource, stride: int, start: str | int | None, end
 def resolve_timecode(text: str, source: FrameSource) -> str:
     """Return a time, or anything that ends in `@time`, with the frame's index in place of a timecode of the video.
 
+    A time at which the last frame is held gets its index too: only the video knows how long that lasts.
+
     Raises:
         ValueError: The time is invalid.
     """
@@ -193,9 +196,13 @@ def resolve_timecode(text: str, source: FrameSource) -> str:
         source = source._source
     rest, separator, time = text.rpartition("@")
     reference = parse_time(time)
-    if reference.timecode is None:
-        return text
-    return f"{rest}{separator}{_resolve(reference, source).value}"
+    if reference.timecode is not None:
+        return f"{rest}{separator}{_resolve(reference, source).value}"
+    if not reference.is_index and isinstance(source, VideoSource):
+        remaining = [(frame.index, frame.time) for frame in islice(seek_frames(source, time=reference.value), 2)]
+        if len(remaining) == 1 and remaining[0][1] + _MIN_HOLD < reference.value:
+            return f"{rest}{separator}{remaining[0][0]}"
+    return text
 
 
 def _resolve(reference: FrameReference, source: FrameSource) -> FrameReference:
