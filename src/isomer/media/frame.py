@@ -181,7 +181,7 @@ def pixel_aspect(source: object) -> Fraction:
 
 
 def get_tracks(source: object) -> Tracks | None:
-    """Return the audio, subtitles and chapters of a source; None unless it is a video file."""
+    """Return the audio, subtitles and chapters of a source; None if it has none."""
     return cast("Tracks | None", getattr(source, "tracks", None))
 
 

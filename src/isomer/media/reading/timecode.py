@@ -31,7 +31,7 @@ def read_timecode(container: InputContainer, stream: VideoStream, rate: Fraction
 
 def find_timecode_rate(stream: VideoStream, fps: Fraction) -> Fraction:
     """Return the frames per second that the camera was set to, given their mean, which dropped frames lower."""
-    if stream.frames != len(stream.index_entries):  # such formats state that rate in place of the mean
+    if "mp4" not in stream.container.format.name:  # other formats state that rate in place of the mean
         return fps
     stamps = [entry.timestamp for entry in islice(stream.index_entries, _MAX_INTERVALS)]
     intervals = [later - earlier for earlier, later in pairwise(stamps) if later > earlier]

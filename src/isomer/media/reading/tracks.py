@@ -104,13 +104,13 @@ class Tracks:
             yield packet
 
 
-def find_tracks(path: Path, start: float, max_pixels: int, *, with_audio: bool) -> Tracks:
-    """Return the tracks of a video whose first frame is at `start` seconds; warn of audio that cannot be decoded."""
+def find_tracks(path: Path, start: float, max_pixels: int, *, with_audio: bool) -> Tracks | None:
+    """Return the tracks of a video whose first frame is at `start` seconds, if any; warn of undecodable audio."""
     with open_container(path, max_pixels) as container:
         subtitles = tuple(_describe(stream) for stream in container.streams.subtitles)
         chapters = tuple(_read_chapters(container, start))
         audio = _find_audio(container, path) if with_audio and container.streams.audio else ()
-    return Tracks(path, max_pixels, audio, subtitles, chapters, start)
+    return Tracks(path, max_pixels, audio, subtitles, chapters, start) if audio or subtitles or chapters else None
 
 
 def _find_audio(container: InputContainer, path: Path) -> tuple[AudioTrack, ...]:

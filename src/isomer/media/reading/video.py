@@ -116,8 +116,8 @@ class VideoSource:
             self._index = create_index(self.path, max_pixels, container, stream, picture)
 
     @cached_property
-    def tracks(self) -> Tracks:
-        """Subtitles and chapters for the outputs, and the audio if it was requested."""
+    def tracks(self) -> Tracks | None:
+        """Subtitles and chapters for the outputs, and the audio if it was requested; None if there are none."""
         return find_tracks(self.path, self._start, self._max_pixels, with_audio=self._audio)
 
     @cached_property
