@@ -281,7 +281,8 @@ class FileTransaction:
             return
         with self._resources:
             self._resources.enter_context(self._publish())
-            _keep_undoable(self._resources, [path for _, path, *_ in (*self._files, *self._folders)])
+            paths = [path for _, path, _ in self._files] + [path for _, path in self._folders]
+            _keep_undoable(self._resources, paths)
 
     def _list_new_files(self) -> Iterator[tuple[Path, Path]]:
         """Yield the hidden and the final path of each file, also of those in folders."""
