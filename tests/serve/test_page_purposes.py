@@ -213,10 +213,10 @@ def test_only_keeps_an_object_that_has_an_id_without_a_correction(browser: Any, 
 
 
 @pytest.mark.parametrize(
-    ("purpose", "clicks", "query"), [("hide", 0, "hide=true"), ("hide", 1, "at=0.2"), ("title", 2, "")]
+    ("purpose", "clicks", "query"), [("hide", 0, ["hide=true"]), ("hide", 1, ["hide=true", "at=0.2"]), ("title", 2, [])]
 )
 def test_a_click_on_the_first_frame_chooses_the_subject(
-    browser: Any, address: str, video: Path, purpose: str, clicks: int, query: str
+    browser: Any, address: str, video: Path, purpose: str, clicks: int, query: list[str]
 ) -> None:
     browser.get(address)
     until(browser, "document.querySelector('[name=quality]')")
@@ -228,4 +228,4 @@ def test_a_click_on_the_first_frame_chooses_the_subject(
     browser.find_element("id", "begin").click()
     until(browser, is_shown("player"))
     sent = until(browser, "performance.getEntriesByType('resource').find(({ name }) => /jobs\\?/.test(name))?.name")
-    assert [word for word in ("hide=true", "at=0.2") if word in sent] == [query][: bool(query)]
+    assert [word for word in ("hide=true", "at=0.2") if word in sent] == query

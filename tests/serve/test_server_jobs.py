@@ -95,6 +95,14 @@ def test_work_on_a_job_renews_its_time(start: Start, clip: Path) -> None:
     assert client.get(address).json()["expires"] >= changed + 5000
 
 
+def test_clients_change_single_settings(client: TestClient, clip: Path) -> None:
+    address = f"/v1/jobs/{submit(client, clip)['id']}"
+    large = "x" * 40_000
+    for changes, code in ({"title": "A", "a": large}, 204), ({"title": "B"}, 204), ({"b": large}, 413), ([], 422):
+        assert client.patch(f"{address}/settings", json=changes).status_code == code
+    assert client.get(address).json()["settings"] == {"title": "B", "a": large}
+
+
 def test_the_demo_keeps_jobs_and_settings_in_the_data_folder(
     tmp_path: Path, clip: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -16,6 +16,7 @@ export class BackgroundFile {
   constructor({ name, prompt, onDraw, onChange }) {
     Object.assign(this, { prompt, onDraw, onChange, id: $(`${name}-id`), name: $(`${name}-name`), label: $(`${name}-label`) });
     Object.assign(this, { isPicture: name !== "font", remover: $(`${name}-remove`), loaded: "" });
+    this.upload = null; // while a file is on its way: its `name`, its `abort`, and the promise whether it `hasFailed`
     this.image = null; // an ImageBitmap or a video element
     this.stills = null; // for a moving picture that the browser cannot play: the `shown` and the `wanted` frame
     this.copy = document.createElement("canvas").getContext("2d");
@@ -26,6 +27,7 @@ export class BackgroundFile {
       if (file) this.choose(file);
     };
     this.remover?.addEventListener("click", () => {
+      this.#stopUpload();
       this.id.value = "";
       onChange();
       upload.focus();
@@ -34,17 +36,20 @@ export class BackgroundFile {
 
   /** Whether the file that the user has chosen is not drawn yet. */
   get isLoading() {
-    return Boolean(this.isUploading || this.isDecoding || (this.stills?.isFetching && !this.stills.isPlaying));
+    return Boolean(this.upload || this.isDecoding || (this.stills?.isFetching && !this.stills.isPlaying));
   }
 
-  /** Take a file of the user; resolves with whether the server has accepted it. */
-  async choose(file) {
-    const isUploaded = await this.#upload(file);
-    if (isUploaded) this.onChange();
-    return isUploaded;
+  /** Take a file of the user, in place of one that is still on its way; `onAccepted()` is called if the server takes it. */
+  choose(file, onAccepted) {
+    this.#stopUpload();
+    const abort = new AbortController();
+    this.upload = { name: file.name, abort, hasFailed: this.#upload(file, abort.signal, onAccepted) };
+    this.label.textContent = "Uploading…";
+    this.onDraw();
   }
 
   open(job, signal) {
+    signal.addEventListener("abort", () => this.#stopUpload());
     Object.assign(this, { job, signal });
   }
 
@@ -56,7 +61,7 @@ export class BackgroundFile {
   /** Show the name of the file that the settings have, and load it if it is another than before. */
   update() {
     const id = this.id.value;
-    if (!this.isUploading) this.label.textContent = id ? this.name.value || "Your file" : this.prompt;
+    if (!this.upload) this.label.textContent = id ? this.name.value || "Your file" : this.prompt;
     if (this.remover) this.remover.hidden = !id;
     if (id === this.loaded) return;
     this.close();
@@ -111,17 +116,25 @@ export class BackgroundFile {
     if (!video.seeking && Math.abs(video.currentTime - time) > (isPlaying ? DRIFT : TOLERANCE)) video.currentTime = time;
   }
 
-  async #upload(file) {
-    [this.isUploading, this.label.textContent] = [true, "Uploading…"];
-    this.onDraw();
+  #stopUpload() {
+    this.upload?.abort.abort();
+    this.upload = null;
+  }
+
+  /** Resolves with whether it has failed, and was not merely stopped. */
+  async #upload(file, signal, onAccepted) {
     const isUploaded = await this.#attempt(async () => {
-      const response = await request(`v1/jobs/${this.job.id}/backgrounds`, { method: "POST", body: file, signal: this.signal });
+      const response = await request(`v1/jobs/${this.job.id}/backgrounds`, { method: "POST", body: file, signal });
       [this.id.value, this.name.value] = [(await response.json()).background, file.name];
-    });
-    this.isUploading = false;
+    }, signal);
+    if (signal.aborted) return false;
+    this.upload = null;
     this.update();
     this.onDraw();
-    return isUploaded;
+    if (!isUploaded) return true;
+    this.onChange();
+    onAccepted?.();
+    return false;
   }
 
   async #load(id) {
@@ -142,8 +155,7 @@ export class BackgroundFile {
   }
 
   /** Do something that may fail; then tell the user why. Return whether it worked. */
-  async #attempt(action) {
-    const { signal } = this;
+  async #attempt(action, signal = this.signal) {
     try {
       await action();
       return true;

@@ -41,16 +41,17 @@ export class Downloads {
 
   async start(format, parameters = {}) {
     this.#showProgress("Starting");
-    const { url, results, name, remark, checkMasks } = await this.address(format, parameters);
     const [abort, isWritten] = [new AbortController(), new AbortController()];
     this.abort = abort;
-    abort.signal.addEventListener("abort", () => {
-      if (isWritten.signal.aborted) return;
-      isWritten.abort();
-      request(`${results}/${format}`, { method: "DELETE" }).catch(console.error); // the server would write on
-    });
     const [label] = findFormat(format);
     try {
+      const { url, results, name, remark, checkMasks } = await this.address(format, parameters); // it waits for uploads
+      abort.signal.throwIfAborted();
+      abort.signal.addEventListener("abort", () => {
+        if (isWritten.signal.aborted) return;
+        isWritten.abort();
+        request(`${results}/${format}`, { method: "DELETE" }).catch(console.error); // the server would write on
+      });
       await checkMasks();
       this.#showWritten(results, format, isWritten.signal).catch(() => {}); // it ends when the file is written
       const response = await request(url, { signal: abort.signal }).finally(() => isWritten.abort());
@@ -142,6 +143,7 @@ function describeWarnings(response) {
   const warnings = JSON.parse(response.headers.get("Isomer-Warnings") ?? "[]");
   return warnings
     .filter((text) => !$("job-warning").textContent.includes(text))
+    .map((text) => text.replace(/^(video|frames): /, "")) // the name of the upload on the server
     .map((text) => text.replace(/;[^;]*(=|--)[^;]*$/, "")) // a remedy that names parameters, which the page does not have
     .map((text) => `${text[0].toUpperCase()}${text.slice(1).replaceAll("_", " ")}.`)
     .join(" ");

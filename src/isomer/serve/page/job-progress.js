@@ -48,18 +48,20 @@ export async function followJob(id, signal, onJob) {
   }
 }
 
-/** Show the progress of a job until it has a frame, and return it. */
-export function awaitFirstFrame(id, signal) {
+/** Show the progress of a job until it has a frame, and return it. While that is shown, Cancel calls `onCancel`. */
+export function awaitFirstFrame(id, signal, onCancel) {
   const { isProject, isThorough } = findVideo(id) ?? {};
   let start; // of the work, in milliseconds of this page
   return followJob(id, signal, (job) => {
     const { name, state, position, progress, frames_done: done } = job;
+    if (state === "running" && done > 0) return true;
+    $("cancel").onclick = onCancel;
     if (name) $("work-name").textContent = name;
     if (state === "queued") showProgress(null, "Waiting", `number ${position} in the queue`);
     else if (isProject) showProgress(progress || null, "Opening the project");
     else if (progress) showProgress(progress, describeStep(job), describeTimeLeft(job));
     else showExpected(job, isThorough, (performance.now() - (start ??= performance.now())) / 1000);
-    return state === "running" && done > 0;
+    return false;
   });
 }
 

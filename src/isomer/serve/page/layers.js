@@ -121,6 +121,14 @@ export class Layers {
     }
   }
 
+  /** Wait until the settings have the files that the user has chosen; rejects if one of them does not arrive. */
+  async awaitFiles() {
+    for (let file; (file = this.files.find(({ upload }) => upload)); ) {
+      const { name, hasFailed } = file.upload;
+      if (await hasFailed) throw new Error(`${name} could not be uploaded, so nothing is downloaded.`);
+    }
+  }
+
   /** Return the sizes and places as parameters of a download; the title gets those, and the color, that the page shows. */
   async toParameters() {
     await this.title.loading;

@@ -1,5 +1,7 @@
 // The objects of a video: a button each, which leaves the object out or takes it back.
 
+const MAX_ID = 255; // objects with higher numbers are known only to the search for what to hide, and a point selects them
+
 /** Among dropped IDs, it stands for all people who are not listed: only the chosen objects are hidden, not everybody. */
 export const THE_REST = 0;
 
@@ -29,24 +31,30 @@ export class ObjectList {
     if (Array.isArray(dropped)) return dropped;
     const isKept = ({ number, holder, is_shown }) => dropped?.except.some((id) => this.#areAlike(id, number) || this.#areAlike(id, holder)) ?? is_shown;
     const ids = this.objects.filter((object) => !isKept(object)).map(({ number }) => number);
-    return this.hides && dropped ? [THE_REST, ...ids] : ids;
+    return this.hides ? [THE_REST, ...ids] : ids;
   }
 
   /** Return a choice as parameters of a request; results with separate objects have bystanders unless these name them. */
   toParameters(dropped, areSeparate = false) {
-    if (!dropped && !areSeparate) return [];
+    if (!dropped && !areSeparate && !this.hides) return [];
     if (dropped?.except?.length) return dropped.except.map((id) => ["keep", id]);
-    const ids = this.findDropped(dropped).filter((id) => id !== THE_REST);
-    if (this.hides && this.findDropped(dropped).includes(THE_REST)) {
-      const all = this.objects.map(({ number }) => number); // by their IDs, since `all` would search for everybody
+    const ids = this.findDropped(dropped).filter((id) => id !== THE_REST && id <= MAX_ID);
+    if (this.hides && !this.hidesEverybody(dropped)) {
+      const all = this.objects.map(({ number }) => number).filter((id) => id <= MAX_ID); // by their IDs, since `all` would search for everybody
       return [...all.map((id) => ["keep", id]), ...ids.map((id) => ["drop", id])];
     }
-    if (!ids.length) return [["keep", "all"]];
+    const points = this.hides ? dropped.map((id) => this.find(id)?.point).filter(Boolean) : [];
+    if (!ids.length && !points.length) return [["keep", "all"]];
     // The server would drop these too.
     const wouldFollow = ({ number }) => ids.some((id) => this.#areAlike(id, number));
     const staying = this.objects.filter((object) => !ids.includes(object.number) && wouldFollow(object));
     const kept = staying.length ? ["all", ...staying.map(({ number }) => number)] : [];
-    return [...kept.map((id) => ["keep", id]), ...ids.map((id) => ["drop", id])];
+    return [...kept.map((id) => ["keep", id]), ...[...ids, ...points].map((id) => ["drop", id])];
+  }
+
+  /** Whether a choice hides all people, also those who are not listed yet. */
+  hidesEverybody(dropped) {
+    return this.hides && !this.findDropped(dropped).includes(THE_REST);
   }
 
   /** Whether an object may come along with another one, because it is held or probably the same. */
@@ -88,13 +96,13 @@ export class ObjectList {
   }
 }
 
-function describe({ number: id, category: name, thumbnail, spans }, frameCount) {
+function describe({ number: id, category: name, thumbnail, spans, point }, frameCount) {
   const timeline = document.createElement("span"); // when the object is visible
   for (const [first, last] of spans) {
     const span = timeline.appendChild(document.createElement("i"));
     span.style.left = `${(100 * first) / frameCount}%`;
     span.style.width = `${(100 * (last + 1 - first)) / frameCount}%`;
   }
-  const label = `${name ? name[0].toUpperCase() + name.slice(1) : "Object"} ${id}`;
+  const label = `${name ? name[0].toUpperCase() + name.slice(1) : "Object"} ${point ? `+${id - MAX_ID}` : id}`;
   return [Object.assign(new Image(), { src: thumbnail, alt: "" }), label, timeline];
 }

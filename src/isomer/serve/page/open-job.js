@@ -11,15 +11,16 @@ import { read, request, sleep } from "./server.js";
 import { Sticker } from "./sticker.js";
 
 const POLL_MS = 250;
-const WATCH_MS = 2000; // between looks for corrections from other windows
+const WATCH_MS = 2000; // between looks for changes from other windows
 
 export class OpenJob {
   /**
    * `objects` and `timeline` are filled in; `edges()` returns the user's choice. `onState()` is called when there is
-   * something new to show, `onEdit()` after each edit. For the others see `History` and `Preview`.
+   * something new to show, `onEdit()` after each edit, and `onSettings(changes)` with what another window has changed in the
+   * `storedSettings`. For the others see `History` and `Preview`.
    */
-  constructor({ job, dropped, stored, signal, objects, timeline, edges, container, onFrame, onPlaying, onState, onEdit, swapLook }) {
-    Object.assign(this, { job, signal, objects, timeline, edges });
+  constructor({ job, dropped, stored, storedSettings, signal, objects, timeline, edges, container, onFrame, onPlaying, onState, onEdit, onSettings, swapLook }) {
+    Object.assign(this, { job, storedSettings, signal, objects, timeline, edges, onSettings });
     this.onState = () => signal.aborted || onState();
     this.address = `v1/jobs/${job.id}`;
     this.times = null; // of the frames in seconds, once the job is done
@@ -106,12 +107,16 @@ export class OpenJob {
     request(`${this.address}/corrections/prepare?frame=${frame}`, { method: "POST", signal: this.signal }).catch(() => {});
   }
 
-  /** Follow what other windows do to the corrections, until the job is closed. */
+  /** Follow what other windows do to the corrections and the settings, until the job is closed. */
   async #watch() {
     for (;;) {
       await sleep(WATCH_MS, this.signal);
       if (document.hidden) continue;
-      if (this.history.differsFrom(await read(this.address, "json", this.signal))) await this.history.refresh().catch(console.warn);
+      const { version } = this.storedSettings;
+      const job = await read(this.address, "json", this.signal);
+      if (this.history.differsFrom(job)) await this.history.refresh().catch(console.warn);
+      this.signal.throwIfAborted();
+      if (!this.history.unfinished) this.onSettings(this.storedSettings.follow(job.settings, version));
     }
   }
 
@@ -137,7 +142,14 @@ export class OpenJob {
 
   #describeChoice() {
     const choice = this.objects.toParameters(this.history.dropped);
-    return new URLSearchParams(this.objects.hides && choice.length ? [...choice, ["hide", true]] : choice);
+    return new URLSearchParams(this.objects.hides ? [...choice, ["hide", true]] : choice);
+  }
+
+  /** Return the request for the objects, and the state of the edits. Hiding everybody lists those whom its search adds. */
+  #describeObjects() {
+    const { objects, history } = this;
+    const query = objects.hidesEverybody(history.dropped) ? "hide=true&keep=all" : objects.hides ? "hide=true" : "";
+    return `objects?${query}#${history.revision}`;
   }
 
   #describeMasks() {
@@ -146,7 +158,7 @@ export class OpenJob {
   }
 
   #describeState() {
-    return `${this.history.revision}?${this.#describeMasks()}`;
+    return `${this.#describeObjects()}?${this.#describeMasks()}`;
   }
 
   /** Load what follows from the edits, again if the user has made more of them meanwhile. */
@@ -169,7 +181,8 @@ export class OpenJob {
   /** Load objects, video and timeline, as long as the edits are in a state. */
   async #load(state) {
     const { loaded } = this;
-    if (loaded.objects !== this.history.revision) {
+    const { hides } = this.objects;
+    if (loaded.objects !== this.#describeObjects()) {
       await this.#followSpread();
       await this.#loadCorrections();
       await this.#loadObjects();
@@ -183,7 +196,8 @@ export class OpenJob {
       if (!video.size) await this.history.queue; // a correction has interrupted it
       if (!video.size || state !== this.#describeState()) continue;
       await this.preview.video.open(video, this.times, this.signal);
-      this.cutoutSource = { video, times: this.times, boxes: this.extents.boxes };
+      const { videoWidth, videoHeight } = this.preview.video.video;
+      this.cutoutSource = { video, times: this.times, boxes: this.extents.boxes, hides, aspect: (2 * videoWidth) / videoHeight };
       loaded.video = state;
     }
   }
@@ -227,10 +241,10 @@ export class OpenJob {
 
   async #loadObjects() {
     const { history, job } = this;
-    const { revision } = history;
-    const { objects } = await this.#read("objects");
+    const wanted = this.#describeObjects();
+    const { objects } = await this.#read(wanted);
     this.signal.throwIfAborted();
-    if (revision !== history.revision) return;
+    if (wanted !== this.#describeObjects()) return;
     const findKept = () => this.objects.objects.filter(({ number }) => !this.objects.findDropped(history.dropped).includes(number));
     const hadKept = findKept().length > 0 || history.dropped?.except?.length > 0;
     this.objects.show(objects, this.frameCount);
@@ -242,7 +256,7 @@ export class OpenJob {
       this.#showNewMasks();
     }
     this.correctionCount = job.corrections.length;
-    this.loaded.objects = revision;
+    this.loaded.objects = wanted;
     this.onState();
   }
 

@@ -18,6 +18,7 @@ import { showView } from "./views.js";
 
 const $ = (id) => document.getElementById(id);
 let visit = new AbortController(); // ends what belongs to the view before
+let newJob = null; // the ID of the job that this window has submitted, until it is opened
 
 /** Leave the view that is shown, and everything that it waits for. */
 function leave() {
@@ -61,21 +62,24 @@ async function attempt(signal, action, retry = () => attempt(signal, action)) {
 }
 
 async function openJob(id, signal) {
-  showWork("", () => cancelJob(id));
-  const job = await awaitFirstFrame(id, signal);
+  const cancel = () => cancelJob(id);
+  showWork("", id === newJob ? cancel : goHome); // until the page shows work on an earlier job, only connecting is canceled
+  newJob = null;
+  const job = await awaitFirstFrame(id, signal, cancel);
   await description;
   signal.throwIfAborted();
   showUpload(null);
   saveVideo(id, { name: job.name, quality: job.quality });
-  await openPlayer(job, signal, () => cancelJob(id));
+  await openPlayer(job, signal, cancel);
   const { isThorough, isProject } = findVideo(id) ?? {};
   if (!job.names && !isThorough && !isProject && job.attempts === 1) saveVideo(id, measureTime(job));
 }
 
-/** Stop a job and delete it; if the user has corrected it already, ask first. */
+/** Stop a job and delete it. Ask first if it has been corrected, has just finished, or the server does not tell. */
 async function cancelJob(id) {
   const job = await request(`v1/jobs/${id}`).then((response) => response.json(), console.error);
-  if (job?.corrections.length && !(await confirmDeletion(job.name))) return;
+  const mayLoseWork = !job || job.state === "done" || job.corrections.length > 0;
+  if (mayLoseWork && !(await confirmDeletion(job?.name ?? "this video"))) return;
   forgetVideo(id);
   goHome();
   request(`v1/jobs/${id}`, { method: "DELETE" }).catch(console.error);
@@ -93,7 +97,9 @@ async function submit(file, parameters, signal, project = []) {
   };
   const job = await uploadVideo(file, project, parameters, showSent, signal);
   if (signal.aborted) return;
-  saveVideo(job.id, { name: job.name, quality: job.quality, purpose: selected("purpose"), isThorough: Boolean(parameters.hide), isProject: project.length > 0 });
+  const kind = { isThorough: Boolean(parameters.hide), hasPoint: Boolean(parameters.at), isProject: project.length > 0 };
+  saveVideo(job.id, { name: job.name, quality: job.quality, purpose: selected("purpose"), ...kind });
+  newJob = job.id;
   goTo(`#${job.id}`);
 }
 

@@ -17,11 +17,11 @@ import { OpenJob } from "./open-job.js";
 import { WHOLE, drawInBox } from "./placement.js";
 import { PURPOSES } from "./purposes.js";
 import { Renderer } from "./renderer.js";
-import { findVideo, saveVideo } from "./saved-videos.js";
-import { insist, request } from "./server.js";
+import { findVideo } from "./saved-videos.js";
 import * as settings from "./settings.js";
 import { connectShortcuts } from "./shortcuts.js";
 import { SoftCutout } from "./soft-cutout.js";
+import { StoredSettings } from "./stored-settings.js";
 import { Timeline } from "./timeline.js";
 import { TOOL_KEYS, describeTools } from "./tools.js";
 import { isVisible, showView } from "./views.js";
@@ -59,25 +59,24 @@ const input = new CorrectionInput({
 });
 let current = null; // the job that is open
 let look = {}; // the settings as the history has them
-let saving = Promise.resolve(); // of settings, one after the other
 
 /** Show a job that has its first frame; resolves when it is done. `onCancel` is called if the user cancels it. */
 export async function openPlayer(job, signal, onCancel) {
   const saved = findVideo(job.id);
   if (saved?.purpose) document.querySelector(`[name=purpose][value=${saved.purpose}]`).checked = true;
-  // The last settings of this browser may not have reached the server. Those of earlier versions have no time, and count.
-  const isNewerHere = saved?.settings && !(saved.settings.time < job.settings.time);
-  const { dropped: chosen, history: stored, cutoutColor = CUTOUT_COLOR, ...values } = isNewerHere ? saved.settings : job.settings;
+  const storedSettings = new StoredSettings(job, signal);
+  const { dropped: chosen, history: stored, cutoutColor = CUTOUT_COLOR, ...values } = structuredClone(storedSettings.values);
   settings.openSettings(values);
   look = settings.readSettings();
-  const hidesClicked = saved?.purpose === "hide" && !saved.isThorough && !saved.isProject; // on the first frame
+  const hidesClicked = saved?.purpose === "hide" && (saved.hasPoint || !saved.isThorough) && !saved.isProject; // on the first frame
   const dropped = chosen !== undefined ? chosen : hidesClicked ? [THE_REST] : chooseObjects(null);
   objects.show([]);
+  objects.hides = settings.hidesObject();
   renderer.clear();
   layers.open(job, signal);
   const edges = () => selected("edges");
-  const callbacks = { onFrame: showFrame, onPlaying: showPlaying, onState: showState, onEdit: saveSettings, swapLook };
-  current = new OpenJob({ job, dropped, stored, signal, objects, timeline, edges, container: $("stage"), ...callbacks });
+  const callbacks = { onFrame: showFrame, onPlaying: showPlaying, onState: showState, onEdit: saveSettings, onSettings: followSettings, swapLook };
+  current = new OpenJob({ job, dropped, stored, storedSettings, signal, objects, timeline, edges, container: $("stage"), ...callbacks });
   $("player-name").textContent = $("player-name").title = job.name;
   $("use").textContent = job.free_weights ? "Made with weights that allow paid work." : "Made with weights that may rule out paid work.";
   $("stage").style.setProperty("--aspect", job.width / job.height);
@@ -107,15 +106,15 @@ export function closePlayer() {
 }
 
 /** Make a file the background of the job that is open. */
-export async function takeBackground(file) {
-  if (await layers.background.choose(file)) document.querySelector("[name=background][value=file]").click();
+export function takeBackground(file) {
+  layers.background.choose(file, () => document.querySelector("[name=background][value=file]").click());
 }
 
 /** Set the controls to what the server describes, and connect them. */
 export function connectPlayer(description) {
   settings.offerSettings(description);
   downloads.offer(description);
-  settings.connectSettings(showSettings, changeLook);
+  settings.connectSettings(takeInput, changeLook);
   connectFonts(() => changeLook("font"));
   $("tools").onchange = () => chooseTool(selected("tool"));
   document.querySelector("[name=background][value=file]").onclick = ({ pointerType }) => {
@@ -261,7 +260,7 @@ function showSettings() {
 
 function showCutouts() {
   const { job, cutoutSource, isUpdating } = current;
-  strip.show(cutoutSource, (height) => settings.maskSettings(height / job.height), isUpdating);
+  strip.show(cutoutSource, (height) => settings.maskSettings(height / job.height), isUpdating, settings.hidesObject() ? settings.readBackground() : null);
 }
 
 function showMarkers() {
@@ -330,6 +329,12 @@ function describeUnsureShots() {
 }
 
 // --- What the user does -------------------------------------------------------------------------------------
+
+/** Show and store what the user is still typing or dragging; the history gets it when they have finished. */
+function takeInput() {
+  showSettings();
+  saveSettings();
+}
 
 /** Take a change of the controls, by the name of one, into the history. */
 function changeLook(name) {
@@ -423,14 +428,25 @@ function toggleOriginal() {
   draw();
 }
 
-/** Keep the settings and the history in this browser, and with the job, for other browsers and addresses. */
+/** Keep the settings and the history with the job. */
 function saveSettings() {
-  const { address, job, history, signal } = current;
+  const { history, storedSettings } = current;
   const others = { looks: settings.readOtherLooks(), dropped: history.dropped, history: history.toJSON(), cutoutColor: strip.color };
-  const values = { ...settings.readSettings(), ...others, time: Math.max(Date.now(), (job.settings.time ?? 0) + 1) }; // clocks differ
-  saveVideo(job.id, { settings: values });
-  const send = () => request(`${address}/settings`, { method: "POST", body: JSON.stringify(values), keepalive: true });
-  saving = saving.then(() => insist(send, signal)).catch(console.warn); // the next change sends all of them again
+  storedSettings.save({ ...settings.readSettings(), ...others });
+}
+
+/** Show what another window has changed in the settings. */
+function followSettings(changes) {
+  if (!Object.keys(changes).length) return;
+  const earlier = settings.readSettings();
+  settings.openSettings({ ...earlier, looks: settings.readOtherLooks(), ...changes });
+  look = settings.readSettings();
+  strip.color = changes.cutoutColor ?? strip.color;
+  current.history.follow(changes);
+  if (look.purpose !== earlier.purpose) chooseTool(PURPOSES[look.purpose].tool);
+  showSettings();
+  showState();
+  if ("dropped" in changes || "edges" in changes) current.update();
 }
 
 async function describeDownload(format, own) {
@@ -440,6 +456,7 @@ async function describeDownload(format, own) {
     await history.refresh();
     if (history.foreignChanges !== foreignChanges) throw new Error(`${CHANGED_ELSEWHERE} Look at them, and download again.`);
   };
+  await Promise.all([layers.awaitFiles(), history.queue]); // the download has all that the user has done before
   const all = [...settings.downloadParameters(NO_BACKGROUND[format]), ...(await layers.toParameters())];
   const isReplaced = (key) => key in own || (own.sticker_for && /^(object_|sticker_side|background)/.test(key)); // the messenger decides
   const chosen = [...all.filter(([key]) => !isReplaced(key)), ...Object.entries(own)].filter(([key]) => format !== "project" || key === "threshold"); // it stores no others

@@ -1,9 +1,9 @@
-// The user's videos: their job IDs and settings, kept in this browser because only the demo lists its jobs.
+// The user's videos: their job IDs, kept in this browser because only the demo lists its jobs.
 
 const KEY = `isomer:videos:${location.pathname}`;
 const MAX_VIDEOS = 50;
 
-/** Return the videos, newest first: `id`, `name`, `quality`, `settings`, `framesPerSecond`, `firstSeconds`, `isProject`, `number`. */
+/** Return the videos, newest first: `id`, `name`, `quality`, `unsent` settings, `framesPerSecond`, `firstSeconds`, `isProject`, `number`. */
 export function listVideos() {
   return read(KEY) ?? [];
 }

@@ -85,7 +85,7 @@ function offerRange(duration) {
 function readParameters() {
   const at = readPoint();
   const parameters = at ? { at, names: false } : { names: $("names").checked };
-  if (!at && selected("purpose") === "hide") parameters.hide = true;
+  if (selected("purpose") === "hide") parameters.hide = true;
   const quality = document.querySelector("[name=quality]:checked")?.value;
   if (quality) parameters.quality = quality;
   const crop = $("setup-picture").hidden ? "" : readCrop($("setup-video"));
