@@ -61,11 +61,13 @@ def list_visible(source="clip.isomer.json", **options):
 
 
 @pytest.mark.parametrize("removal", REMOVALS.values(), ids=REMOVALS)
-def test_what_is_removed_from_a_cutout_stays_covered(removal):
+def test_what_is_removed_from_a_cutout_stays_covered(removal, caplog):
+    caplog.set_level("INFO", "isomer")
     correct(removal)
     with open_project("clip.isomer.json") as opened:
         assert not (opened.results.maps[0][TRUTH[0] == GUEST] > 127).any()
     assert list_visible() == set()
+    assert "to show it, add --drop" in caplog.text
 
 
 @pytest.mark.parametrize(

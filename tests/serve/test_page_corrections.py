@@ -166,9 +166,19 @@ def test_any_correction_is_deleted_alone_and_undo_restores_it(player: Any) -> No
     player.find_element("id", "undo").click()
     until_state(player, "3 corrections")
     until_pixel(player, BLUE, BLACK)
-    player.find_element("id", "undo").click()  # the one that was made last, which is not the last of the job
+    assert [entry.get("remove", [[0]])[0][0] > 0.5 for entry in read_job(player)["corrections"]] == [True, False, False]
+    player.find_element("id", "undo").click()
     until_pixel(player, EMPTY, BLACK)
     assert read_pixel(player, *BLUE) == BLACK
+
+
+def test_only_a_correction_that_is_made_while_hiding_is_one_for_the_cover(player: Any) -> None:
+    correct(player, "remove", BLUE)
+    choose(player, "purpose", "hide")
+    correct(player, "remove", ORANGE, 2)
+    assert [entry.get("for_cover") for entry in read_job(player)["corrections"]] == [None, True]
+    names = player.execute_script("return [...document.querySelectorAll('.bar')].map((bar) => bar.textContent)")
+    assert ["Remove" in names[0], "Uncover" in names[1]] == [True, True]
 
 
 @pytest.mark.parametrize("way", ["undo", "undo elsewhere", "undo without history", "delete"])

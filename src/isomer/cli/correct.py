@@ -229,6 +229,7 @@ def _describe_marks(correction: Correction, size: tuple[int, int]) -> str:
     marks += [name for name in ("box", "mask", "brush", "redraw") if getattr(correction, name)]
     limits = {"object": correction.object_id, "start": correction.start, "end": correction.end}
     details = [f"{name} {value}" for name, value in limits.items() if value is not None]
+    details += ["for a cover"] if correction.for_cover else []
     return ", ".join([f"{mark}@{correction.frame}" for mark in marks] + details)
 
 

@@ -26,7 +26,8 @@ from isomer.media.images.files import read_gray
 from isomer.objects.corrections import Correction, Stroke
 from isomer.objects.tracked_object import FrameTime, objects_in
 from isomer.objects.video_objects import VideoObjects
-from isomer.pipeline import add_corrections
+from isomer.options import VideoOptions
+from isomer.pipeline import add_corrections, find_objects
 from isomer.pipeline.results import Results
 
 ADD_PAW, REMOVE_SHADOW = Correction(3, add=(ON_PAW,)), Correction(5, remove=(ON_SHADOW,))
@@ -130,3 +131,11 @@ def test_a_run_on_the_video_takes_the_corrections_over(options, has_neighbor, tm
     for path in Path(out).glob("*.png"):
         share = (read_gray(path) > 0)[TRUTH[int(path.stem)] == NEIGHBOR].mean()
         assert share > 0.95 if has_neighbor else share < 0.05
+
+
+def test_a_run_beside_the_frames_of_the_project_says_that_it_lacks_a_correction(tmp_path, color_network):
+    project = save_flawed_project(tmp_path)
+    find_objects(tmp_path / "clip", VideoOptions(end=3), project, overwrite=True)
+    add_corrections(project, [REMOVE_NEIGHBOR])
+    with pytest.warns(UserWarning, match="correction 1: its project lacks the frames of this run"):
+        segment_video(tmp_path / "clip", tmp_path / "out", formats=["masks"], edges="map", start=6)

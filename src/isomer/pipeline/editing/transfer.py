@@ -26,6 +26,7 @@ from isomer.pipeline.editing.workspace import Workspace
 from isomer.pipeline.results import Results
 from isomer.pipeline.results.cover_results import CoverResults
 from isomer.pipeline.results.history import add_patch, begin_step, commit_steps
+from isomer.pipeline.results.patch import Patch
 
 _MAX_VIEWS = 4  # frames in which the counterpart of an object is sought
 
@@ -53,17 +54,14 @@ class _Transfer:
 
     def __init__(self, workspace: Workspace, stored: Results, number: int, chosen: Collection[int]) -> None:
         self._correction, self._stored, self._number = stored.corrections[number - 1], stored, number
-        self._results, self._workspace, self._chosen = (
-            workspace.results,
-            workspace.seen_for(self._correction.for_cover),
-            chosen,
-        )
+        self._results, self._chosen = workspace.results, chosen
+        self._workspace = workspace.seen_for(self._correction.for_cover)
         self._step, self._free_id = len(self._results.steps), find_free_id(self._results)
+        self._before = self._workspace.results.at_step(self._step - 1)
         self._indices = [frame.index for frame in self._results.frame_times]
-        stored_positions = {frame.index: position for position, frame in enumerate(stored.frame_times)}
-        self._shared = {
-            n: stored_positions[index] for n, index in enumerate(self._indices) if index in stored_positions
-        }
+        in_stored = {frame.index: position for position, frame in enumerate(stored.frame_times)}
+        # The stored position of each frame that both results have
+        self._shared = {n: in_stored[index] for n, index in enumerate(self._indices) if index in in_stored}
         changed = set(stored.changed_positions(number))
         self._changed = self._sort_by_distance([n for n, other in self._shared.items() if other in changed])
         self._ids = {0: 0}  # new IDs by the stored ones
@@ -81,9 +79,7 @@ class _Transfer:
 
     def add_result(self) -> None:
         """Begin the step with its targets, and with the patches that need no tracking."""
-        correction = self._correction
-        is_in_run = correction.frame in self._indices
-        if not (is_in_run or self._changed):
+        if not (self._correction.frame in self._indices or self._changed):
             self._warn_if_passed_over()
             return
         if self._takes_chosen():
@@ -91,21 +87,16 @@ class _Transfer:
         stored_targets = [Target.from_dict(target) for target in self._stored.steps[self._number].targets or ()]
         placed = [piece for target in self._place_targets(stored_targets) for piece in self._spare_others(target)]
         targets = [target for each in placed if (target := self._give_new_ids(each))]
-        if is_in_run:
-            correction = replace(correction, object_id=self._ids.get(correction.object_id or 0) or None)
-        else:  # its marks are those of another frame
-            frame = self._indices[self._changed[0]]
-            correction = Correction(frame, start=correction.start, end=correction.end, for_cover=correction.for_cover)
+        correction = self._place_correction()
         position = self._results.position_of(correction.frame)
         targets = [target for target in targets if target.position in self._results.shot_at(position)]
         begin_step(self._results, correction).targets = [target.to_dict() for target in targets]
-        if is_in_run and is_painted(correction):
+
+        if is_painted(correction):
             self._repaint(position)
         for target in targets:
             if target.is_whole or not is_painted(correction):
-                add_patch(
-                    self._results, self._step, target.position, draw_target(self._read_layers(target.position), target)
-                )
+                self._store(target.position, draw_target(self._read_layers(target.position), target))
         # Whole objects are tracked with the outlines of the new results, which their patches would spoil.
         if not stored_targets or not all(target.is_whole for target in stored_targets):
             for other in self._changed:
@@ -125,13 +116,28 @@ class _Transfer:
         before, after = self._stored.at_step(self._number - 1), self._stored.at_step(self._number)
         return Layers(before, self._shared[position], shape), Layers(after, self._shared[position], shape)
 
+    def _place_correction(self) -> Correction:
+        """Return the correction with its new ID; if its frame is missing, in the nearest changed one without marks."""
+        correction = self._correction
+        if correction.frame in self._indices:
+            return replace(correction, object_id=self._ids.get(correction.object_id or 0) or None)
+        frame = self._indices[self._changed[0]]
+        return Correction(frame, start=correction.start, end=correction.end, for_cover=correction.for_cover)
+
     def _warn_if_passed_over(self) -> None:
-        """Warn of a correction that has frames only between those of the new results."""
-        changed = [self._stored.frame_times[n].index for n in self._stored.changed_positions(self._number)]
-        unknown = (index for position, index in enumerate(self._indices) if position not in self._shared)
-        if changed and any(changed[0] < index < changed[-1] for index in unknown):
-            problem = "this run has none of its frames, so it is not used"
-            warnings.warn(f"correction {self._number}: {problem}; give the project file as the input", stacklevel=2)
+        """Warn of a correction that may reach into the new results, although none of their frames is a changed one."""
+        unknown = [
+            n for n, index in enumerate(self._indices) if n not in self._shared and self._correction.includes(index)
+        ]
+        if not unknown:
+            return
+        index, times = self._indices[self._sort_by_distance(unknown)[0]], self._stored.frame_times
+        nearest = min(range(len(times)), key=lambda position: abs(times[position].index - index))
+        if self._stored.read_patch(self._number, nearest):
+            problem = (
+                f"its project lacks the frames of this run, so it is not used; include frame {self._correction.frame}"
+            )
+            warnings.warn(f"correction {self._number}: {problem}", stacklevel=2)
 
     # Targets
 
@@ -212,7 +218,7 @@ class _Transfer:
         spans = [span for obj in objects if obj.id == object_id for span in obj.spans]
         visible = [n for n in self._shared if any(first <= self._indices[n] <= last for first, last in spans)]
         for position in self._sort_by_distance(visible)[:: len(visible) // _MAX_VIEWS + 1]:
-            layers = Layers(self._workspace.results.at_step(self._step - 1), position)
+            layers = Layers(self._before, position)
             stored = self._read_stored(position, layers.shape)[0].mask_of(object_id)
             own = layers.mask_of(owner := layers.find_owner(stored))
             if max(coverage(own, stored), coverage(stored, own)) > RULES.min_share:
@@ -225,30 +231,31 @@ class _Transfer:
 
     # Patches
 
+    def _store(self, position: int, patch: Patch) -> None:
+        add_patch(self._results, self._step, position, patch)
+
     def _copy_patch(self, position: int) -> None:
         """Give a frame its stored patch, with the size and the IDs of the new results."""
         patch = self._stored.read_patch(self._number, self._shared[position])
         assert patch
-        layers = Layers(self._workspace.results.at_step(self._step - 1), position)
+        layers = Layers(self._before, position)
         added, removed = (resize_map(probability_from_uint8(plane), *layers.shape) for plane in patch[:2])
         owners = self._read_stored(position, layers.shape)[1].owners
-        add_patch(self._results, self._step, position, create_patch(layers, removed=removed))
+        self._store(position, create_patch(layers, removed=removed))
         for object_id in object_ids(owners * (added > 0.5)):
             own = create_patch(layers, added * (owners == object_id), object_id=self._find_new_id(object_id))
-            add_patch(self._results, self._step, position, own)
+            self._store(position, own)
 
     def _repaint(self, position: int) -> None:
         """Make a frame as it was stored wherever a stroke or a mask decides: under it, and in the objects of a mask."""
         if position not in self._shared:
             return
-        layers = Layers(self._workspace.results.at_step(self._step - 1), position)
+        layers = Layers(self._before, position)
         painted, (_, after) = read_painted(self._correction, layers.shape), self._read_stored(position, layers.shape)
         covered_ids = [n for n in object_ids(layers.owners * painted) if coverage(painted, layers.mask_of(n)) > 0.5]
         decided = painted if self._correction.brush else layers.mask_of(*covered_ids)
-        add_patch(
-            self._results, self._step, position, create_patch(layers, removed=decided & ~after.mask & layers.mask)
-        )
+        self._store(position, create_patch(layers, removed=decided & ~after.mask & layers.mask))
         added = painted & after.main_mask & ~layers.main_mask
         for object_id in object_ids(after.owners * added):
             own = create_patch(layers, added & (after.owners == object_id), object_id=self._find_new_id(object_id))
-            add_patch(self._results, self._step, position, own)
+            self._store(position, own)

@@ -5,6 +5,7 @@ been drawn for a cutout, and so are those of a run whose IDs have to stay the on
 are, with their corrections. The search gets results of its own, `Results.search`.
 """
 
+import logging
 from collections import deque
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import contextmanager
@@ -34,6 +35,8 @@ from isomer.runtime import Runtime
 from isomer.runtime.networks.sam2 import load_sam2
 from isomer.system.steps import TRACING, count_items, plan
 
+_log = logging.getLogger(__name__)
+
 
 class MissedObject(NamedTuple):
     """A chosen object that the search lacks in a shot, with the position of a frame that shows it."""
@@ -49,7 +52,9 @@ def add_search(frames: Iterable[Frame], results: Results, options: VideoOptions)
     Raises:
         InputError: The detector cannot be had, or the frames can be read only once.
     """
-    results = view_results(results, options)
+    corrections, results = results.corrections, view_results(results, options)
+    if results.corrections != corrections:
+        _log.info("what corrections have removed from the cutout stays hidden; to show it, add --drop X,Y@T")
     if not lacks_search(results, options):
         yield results
         return
