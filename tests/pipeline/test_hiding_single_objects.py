@@ -1,7 +1,10 @@
 """The main object, an ID or a point is hidden as carefully as everybody, and nothing is written without it."""
 
 import json
+import os
+import shutil
 from pathlib import Path
+from threading import Thread
 
 import cv2
 import numpy as np
@@ -9,7 +12,7 @@ import pytest
 from drawn_objects import BLUE, RED, ColorBackend, MovingBox, render_boxes
 from stand_ins.networks import unload_networks_of_server, use_main_network
 
-from isomer import segment_video
+from isomer import Segmenter, open_frames, segment_video
 from isomer.cli.main import main
 from isomer.errors import InputError
 from isomer.media.images.files import read_image, write_image
@@ -80,6 +83,25 @@ def test_all_of_an_object_is_covered_however_it_is_chosen(choice, source, qualit
     is_covered = hide(f"{source} {choice} --quality {quality}")
     assert is_covered[truths == 1].all()
     assert not is_covered[truths == 2].any()
+
+
+@pytest.mark.parametrize("options", [{"quality": "fast"}, {"keep": [1]}])
+def test_a_segmenter_draws_all_of_an_object_for_hiding(options):
+    truths = film([HOST])
+    masks = np.array([frame.mask() for frame in Segmenter(**options)(open_frames("clip"), for_hiding=True)])
+    assert masks[:, 176:][truths[:, 176:] == 1].mean() > 0.9
+
+
+@pytest.mark.skipif(not hasattr(os, "mkfifo"), reason="no named pipes")
+def test_a_pipe_is_hidden_like_a_file():
+    film([HOST])
+    assert run("clip --background original --format composite -o clip.mkv") == 0
+    os.mkfifo("pipe")
+    Thread(target=Path("pipe").write_bytes, args=[Path("clip.mkv").read_bytes()], daemon=True).start()
+    is_covered = hide("pipe")
+    shutil.rmtree("out")
+    assert is_covered[:, 180, 50].all()
+    assert np.array_equal(is_covered, hide("clip.mkv"))
 
 
 def test_a_batch_covers_all_of_an_id():

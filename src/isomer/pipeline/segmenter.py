@@ -48,18 +48,25 @@ class Segmenter:
         self._stream = load_stream(self._options)
 
     def __call__(
-        self, frames: Frames, object_threshold: float | None = None, *, at: Location | None = None
+        self,
+        frames: Frames,
+        object_threshold: float | None = None,
+        *,
+        at: Location | None = None,
+        for_hiding: bool = False,
     ) -> Generator[SegmentedFrame]:
         """Yield the segmented frames of a video. Closing the stream ends its threads.
 
         Args:
             frames: At least two `Frame`s, RGB images, uint8 [H, W, 3], or Pillow images, in order and of one size; or
                 an OpenCV capture. Images are copied. They are read in another thread unless `ahead` is 0, and several
-                times for `at`, `keep`, `drop` and `names`.
+                times for `at`, `for_hiding`, `keep`, `drop` and `names`.
             object_threshold: Minimum probability of an object, in (0, 1), to give objects IDs in `labels`; None
                 for no IDs.
             at: Point on the object to segment instead of the main one, as (x, y, index of the frame). Whole numbers
                 are pixels, others fractions of the frame.
+            for_hiding: Whether to draw the masks as for an output that hides the objects: rather too large than too
+                small, and an error if the main object or a chosen one is not found. It takes longer.
 
         Raises:
             InputError: The frames or the threshold are invalid, the frames cannot be read again, or this process is a
@@ -67,13 +74,16 @@ class Segmenter:
         """
         options = self._options
         _check_threshold(object_threshold)
-        if not (at or options.needs_ids):
+        if for_hiding:
+            options = replace(options, invert=True, background="blur")  # all covers have the same masks
+        if not (at or options.needs_all_frames):
             return self._stream.segment(frames, object_threshold)
         if object_threshold is not None:
             options = replace(options, objects=True, threshold=object_threshold)
         if at:
             check_location(at, options)
-        return segment_frames(self._check(frames), options, self._stream, at)
+        lacks_tracker = options.segments_for_hiding and not self._stream.tracks
+        return segment_frames(self._check(frames), options, None if lacks_tracker else self._stream, at)
 
     def feed[Result](self, frames: Frames, write: Callable[[SegmentedFrames], Result]) -> Result:
         """Call a function with the segmented frames of a video, and return what it returns.

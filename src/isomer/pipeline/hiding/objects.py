@@ -1,7 +1,7 @@
 """What an output hides and what it shows, in each frame: all that either its results or their search hide."""
 
-from collections.abc import Iterable, Sequence
-from functools import cached_property
+from collections.abc import Callable, Iterable, Sequence
+from functools import cache, cached_property, partial
 
 import cv2
 import numpy as np
@@ -128,12 +128,30 @@ class HiddenObjects:
 
     def _find_chosen(self, search: Results, position: int) -> set[int]:
         """Return the search's IDs of the chosen objects and their things, also where the results have lost one."""
-        results, counterparts = self._results, set[int]()
-        for obj in results.objects.objects:
-            if obj.id in self.chosen and (view := find_nearest_view(results, obj, position)) is not None:
-                counterparts |= find_counterparts(results, obj.id, view)
+        counterparts = set[int]()
+        for obj in self._results.objects.objects:
+            if obj.id not in self.chosen:
+                continue
+            if (view := find_nearest_view(self._results, obj, position)) is not None:
+                counterparts |= self._find_counterparts(obj.id, view)
+            # All that this frame has of a part may lie outside the results, such as a foot in a bar.
+            for part in search.objects.objects:
+                if part.id in self._find_counterparts(obj.id, self._best_positions[part.id]):
+                    counterparts.add(part.id)
         things = {obj.id for obj in search.objects.objects if obj.holder in counterparts}
         return (counterparts | things) - self._found_shown
+
+    @cached_property
+    def _find_counterparts(self) -> Callable[[int, int], set[int]]:
+        """`find_counterparts` for an ID and a position; all frames ask for the same few."""
+        return cache(partial(find_counterparts, self._results))
+
+    @cached_property
+    def _best_positions(self) -> dict[int, int]:
+        """Position of the best frame of each object of the search, by its ID."""
+        search = self._results.search
+        assert search is not None
+        return {obj.id: search.position_of(obj.best_frame) for obj in search.objects.objects}
 
     def _read_exempt(self, position: int) -> Mask | None:
         results, search = self._results, self._results.search

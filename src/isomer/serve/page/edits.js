@@ -4,6 +4,7 @@ import { showNotice } from "./messages.js";
 import { request } from "./server.js";
 
 const NO_OBJECT = "There is no whole object here. Choose a tool that adds or removes a part.";
+const ONLY_LISTED = "To show this one, untick it in the list of hidden objects.";
 
 export class Edits {
   /**
@@ -104,7 +105,7 @@ export class Edits {
     const { tool, frame, point, isOnObject, meaning } = click;
     let id = await this.#findObject(click);
     let step = { dropped: history.dropped };
-    if (id === null && tool === "select") return showNotice(NO_OBJECT);
+    if (id === null && tool === "select") return showNotice(isOnObject && objects.objects.some(({ point }) => point) ? ONLY_LISTED : NO_OBJECT);
     if (!this.#isWhole(id, click)) {
       step = await history.add({ frame, add: [point], select: true, meaning, for_cover: click.hide });
       click.hasSplit = true; // so do its other meanings, although the list of objects has changed meanwhile
