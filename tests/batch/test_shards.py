@@ -75,6 +75,7 @@ CHANGING = [0.0] * 3 + [0.7] * 150 + [6.0] * 4 + [0.7] * 40 + [0.0] * 100
             id="strided, looks back as well",
             marks=pytest.mark.heavy,
         ),
+        pytest.param([3.0] * 30, 1, 24, {"aspect": "9:16"}, id="another shape"),
         pytest.param([0.7] * 30, 1, 24, {"objects": True, "formats": OBJECT_FORMATS, "edges": "refined"}, id="objects"),
     ],
 )

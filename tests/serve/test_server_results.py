@@ -424,5 +424,5 @@ def test_a_point_chooses_the_subject_of_a_job(client: TestClient, tmp_path: Path
 def test_a_single_cutout_runs_on_the_device_of_the_server(client: TestClient, job: dict) -> None:
     runtimes = record_edge_runtimes()
     folder = client.folder / job["id"]
-    frame_tasks.render_cutout(folder, Limits(), 0, VideoOptions(backend="onnx", device="cpu"))
+    frame_tasks.render_frame(folder, Limits(), 0, VideoOptions(formats=["cutouts"], backend="onnx", device="cpu"))
     assert runtimes == [Runtime.from_options(VideoOptions(backend="onnx", device="cpu"))]

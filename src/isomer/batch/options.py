@@ -10,6 +10,7 @@ from isomer.media import OUTPUT_FORMATS
 from isomer.media.drawing.rendering import RenderOptions
 from isomer.media.writing.format_choice import choose_formats
 from isomer.media.writing.formats import check_layers
+from isomer.media.writing.still import find_formats
 from isomer.options import VideoOptions
 from isomer.options.option_group import OptionGroup, option
 from isomer.options.output_settings import output_settings
@@ -35,7 +36,7 @@ class BatchOptions(VideoOptions):
 
     def __post_init__(self) -> None:
         super().__post_init__()
-        object.__setattr__(self, "formats", choose_formats(self, None).formats)  # the class is frozen
+        vars(self).update(vars(choose_formats(self, None)))  # the class is frozen
         preset = self.preset_values
         for name, value in {"model": preset.model, "flow": preset.flow, "backend": self.backend}.items():
             if not isinstance(value, (str, Path)):
@@ -44,13 +45,14 @@ class BatchOptions(VideoOptions):
             if name not in OUTPUT_FORMATS:
                 hint = suggestion(name, OUTPUT_FORMATS)
                 raise ArgumentError("formats", name, f"no such format{hint}; use {', '.join(OUTPUT_FORMATS)}")
-        check_layers(RenderOptions.from_options(self), [OUTPUT_FORMATS[name] for name in self.formats])
+        check_layers(RenderOptions.from_options(self), list(find_formats(self).values()))
         if 0 < self.shard < MIN_SHARD:
             raise ArgumentError("shard", self.shard, f"must be {MIN_SHARD} or more; 0 splits no video")
 
     def output_paths(self, video: Video) -> dict[str, Path]:
         """Return the path of each output of a video, by format."""
-        return {name: video.target.with_name(video.target.name + OUTPUT_FORMATS[name].suffix) for name in self.formats}
+        formats = find_formats(self)
+        return {name: video.target.with_name(video.target.name + output.suffix) for name, output in formats.items()}
 
     def output_settings(self) -> dict[str, object]:
         """Return the options that change the outputs, for the manifest."""

@@ -19,6 +19,7 @@ from isomer.batch.worker import BatchWorker
 from isomer.errors import InputError, how_to_install, require
 from isomer.media import OUTPUT_FORMATS
 from isomer.media.writing.formats import warn_unused_options
+from isomer.media.writing.still import find_formats
 from isomer.options.output_settings import has_removed_model, resume_options
 from isomer.pipeline.storage.inputs import fingerprint_model, fingerprint_program, list_layer_files
 from isomer.system.files import lock_folder, remove_partial_files
@@ -102,7 +103,7 @@ def segment_batch(
         if not overwrite:
             for video in pending:
                 for name, path in settings.output_paths(video).items():
-                    refuse_foreign(OUTPUT_FORMATS[name].find_foreign(path, video.path))
+                    refuse_foreign(find_formats(settings)[name].find_foreign(path, video.path))
         if pending:
             if has_removed_model(earlier_settings):
                 problem = "was begun with a model that no longer comes with Isomer"

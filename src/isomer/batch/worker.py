@@ -19,17 +19,18 @@ from isomer.media import OUTPUT_FORMATS, FrameSource, OutputFormat, open_frames
 from isomer.media.frame import read_frames
 from isomer.media.reading.sampling import SampledFrames
 from isomer.media.writing.frames import FrameCount
+from isomer.media.writing.still import find_formats
 from isomer.objects.frame_maps import Beginnings, FrameMaps
-from isomer.pipeline import identify_objects, read_results, write_outputs
+from isomer.pipeline import identify_objects
 from isomer.pipeline.corrected import find_corrected, write_corrected
 from isomer.pipeline.late_objects import trace_back
 from isomer.pipeline.map_task import MapTask
-from isomer.pipeline.outputs import segment_to_outputs
 from isomer.pipeline.points import resolve_points, select_at_points
 from isomer.pipeline.results import Results
 from isomer.pipeline.storage.reuse import compute_key
 from isomer.pipeline.storage.store import append_maps, continue_task, find_origin, load_stream
 from isomer.pipeline.storage.stored_parts import StoredWork, append_part, is_intact, list_parts, save_part
+from isomer.pipeline.writing import segment_to_outputs, write_results
 from isomer.runtime import Runtime
 from isomer.system.damage import record_damage
 from isomer.system.files import atomic_path, remove_partial_files, report_write_errors
@@ -130,7 +131,7 @@ class BatchWorker:
             return self._write(video, lambda outputs: write_corrected(project, frames, outputs, options))
         is_tracked, count = options.preset_values.tracking > 0, frames.count or 0
         needs_whole = options.uses_detector or (is_tracked and options.needs_ids)  # shards have no common IDs
-        can_split = not needs_whole and options.start is None and options.end is None
+        can_split = not needs_whole and options.start is None and options.end is None and options.frame is None
         if can_split and 0 < options.shard < count and len(split(count, options.shard, is_tracked)) > 1:
             return NeedsSharding(count, is_tracked)
         return self._write(video, lambda outputs: segment_to_outputs(frames, outputs, options, self._stream))
@@ -196,8 +197,7 @@ class BatchWorker:
             if options.needs_ids:
                 identify_objects(frames, results, Runtime.from_options(options))
                 options = select_at_points(frames, results, options)
-            segmented = read_results(frames, results, options)
-            result = self._write(video, lambda outputs: write_outputs(frames, segmented, outputs, options))
+            result = self._write(video, lambda outputs: write_results(frames, results, options, outputs, frames))
         shutil.rmtree(folder, ignore_errors=True)
         return result
 
@@ -218,7 +218,7 @@ class BatchWorker:
         for path in paths.values():
             remove_partial_files(path)  # only one worker at a time writes it
         with record_damage() as damaged:
-            count = write([(OUTPUT_FORMATS[name], path) for name, path in paths.items()])
+            count = write([(output, paths[name]) for name, output in find_formats(self._options).items()])
         return VideoResult(tuple(map(str, paths.values())), count.total, bool(damaged))
 
 

@@ -16,7 +16,7 @@ MAX_ACCELERATION = 3.0
 """Limit of the viewport's acceleration, in its own lengths per second squared."""
 
 _MAX_SPEED = 2.5  # lengths of the viewport per second
-_STEP = 0.25  # seconds between two points of a path
+_MAX_STEP = 0.25  # seconds between two points of a path
 _SAMPLES = 3  # frames that are rated for each point
 _CELLS = 48  # along the viewport
 _MARGIN = 4  # cells at each end of the viewport, in which a part counts as more and more cut off
@@ -46,8 +46,12 @@ def plan_path(
         return np.full(len(times), 0.5)
     along = _CELLS + travel
     grid = (along, max(round(along / ratio), 1)) if axis == 0 else (max(round(along * ratio), 1), along)
-    # The path cannot move while a frame is held. It has a point before the first frame, and one after the last.
-    steps = 1 + np.r_[0, np.cumsum(np.minimum(np.diff(list(times.values())) / _STEP, 1))]
+    # The path cannot move while a frame is held. Each of its points is in the middle of its frames, except for one
+    # before the shot and one after it.
+    seconds = np.r_[0, np.cumsum(np.minimum(np.diff(list(times.values())), _MAX_STEP))] + 1e-3
+    duration = max(seconds[-1] + 1e-3, _MAX_STEP)
+    step = duration / np.ceil(duration / _MAX_STEP)
+    steps = 0.5 + seconds / step
     nearest = np.rint(steps).astype(int)
     samples = np.unique(np.rint(steps * _SAMPLES), return_index=True)[1]
     costs, positions, counts = np.zeros((nearest[-1] + 2, travel + 1)), list(times), np.bincount(nearest[samples])
@@ -56,7 +60,7 @@ def plan_path(
             cells = cv2.resize(mask.astype(np.float32), grid, interpolation=cv2.INTER_AREA)
             costs[nearest[sample]] += _rate_positions(cells >= cells.max() / 2, axis) / counts[nearest[sample]]
     costs += 1e-6 * np.linspace(-1, 1, costs.shape[1]) ** 2  # a shot without an object shows the middle
-    points = _find_cheapest_path(costs) / travel
+    points = _find_cheapest_path(costs, step) / travel
     # A quadratic B-spline has the acceleration of its points, rests where they do, and stays between them.
     before, here, after, offset = points[nearest - 1], points[nearest], points[nearest + 1], steps - nearest
     return np.asarray(here + ((before - here) * (0.5 - offset) ** 2 + (after - here) * (0.5 + offset) ** 2) / 2)
@@ -98,12 +102,12 @@ def _measure_inside(mask: Mask, axis: int) -> _Profile:
     return np.asarray(np.convolve(mask.sum(axis), weights, "valid") / mask.sum())
 
 
-def _find_cheapest_path(costs: NDArray[np.float64]) -> NDArray[np.intp]:
-    """Return a position for each point of a path, given the costs per second of all positions, [points, positions]."""
-    limit = round(_MAX_SPEED * _CELLS * _STEP)
+def _find_cheapest_path(costs: NDArray[np.float64], step: float) -> NDArray[np.intp]:
+    """Return a position for points that are `step` seconds apart, given the costs per second, [points, positions]."""
+    limit = round(_MAX_SPEED * _CELLS * step)
     speeds, positions = np.arange(-limit, limit + 1)[:, None], np.arange(costs.shape[1])  # in cells per step
-    accelerations = (speeds - speeds.T) / _CELLS / _STEP**2  # [new speed, old speed]
-    changes = _STEP * (_ACCELERATION_COST * accelerations**2 + _MOVING_COST * (speeds != 0))
+    accelerations = (speeds - speeds.T) / _CELLS / step**2  # [new speed, old speed]
+    changes = step * (_ACCELERATION_COST * accelerations**2 + _MOVING_COST * (speeds != 0))
     changes += _START_COST * ((speeds != 0) & (speeds * speeds.T <= 0))
     changes[abs(accelerations) > MAX_ACCELERATION] = np.inf
     origins = (positions - speeds).clip(0, positions[-1])
@@ -112,7 +116,7 @@ def _find_cheapest_path(costs: NDArray[np.float64]) -> NDArray[np.intp]:
     for cost in costs[1:]:
         candidates = totals.T + changes[:, None]  # [new speed, old position, old speed]
         choices.append(candidates.argmin(2).astype(np.uint8))
-        totals = np.take_along_axis(candidates.min(2), origins, 1) + walls + _STEP * cost
+        totals = np.take_along_axis(candidates.min(2), origins, 1) + walls + step * cost
     speed, position = np.unravel_index(totals.argmin(), totals.shape)
     path = [position]
     for choice in reversed(choices):

@@ -12,15 +12,13 @@ from isomer.media import Frame, FrameSource, OutputFormat
 from isomer.media.reading.pipe import is_input_pipe
 from isomer.media.writing.frames import FrameCount
 from isomer.options import VideoOptions
-from isomer.pipeline.outputs import read_results, write_outputs
-from isomer.pipeline.points import Location
 from isomer.pipeline.projects import check_options, open_project, write_project
 from isomer.pipeline.results import Results
 from isomer.pipeline.results.history import turn_into_patches
 from isomer.pipeline.results.project import find_video, has_corrections, project_beside, read_project
 from isomer.pipeline.results.project_video import is_same_video
-from isomer.pipeline.selection import open_selection
 from isomer.pipeline.storage.store import finish_tracking, open_session
+from isomer.pipeline.writing import segment_to_outputs
 
 _log = logging.getLogger(__name__)
 
@@ -58,7 +56,7 @@ def write_corrected(
     frames: FrameSource,
     outputs: Sequence[tuple[OutputFormat, Path]],
     options: VideoOptions,
-    at: Location | None = None,
+    at: str | None = None,
 ) -> FrameCount:
     """Write the outputs of a video with the corrections of its project at `path`; see `segment_to_outputs`."""
     _log.info("%s: using the corrections of %s", frames.path.name, path.name)
@@ -66,8 +64,7 @@ def write_corrected(
         image16 = any(output_format.needs_image16 for output_format, _ in outputs)
         with open_project(path, replace(options, start=None, end=None), video=frames.path, image16=image16) as opened:
             return write_project(opened, outputs, options)
-    with open_selection(frames, options, None, at, partial(correct_other_results, path, frames.path)) as selection:
-        return write_outputs(frames, read_results(*selection), outputs, options)
+    return segment_to_outputs(frames, outputs, options, None, at, partial(correct_other_results, path, frames.path))
 
 
 def correct_other_results(

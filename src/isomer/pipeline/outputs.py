@@ -2,7 +2,7 @@
 
 import logging
 import warnings
-from collections.abc import Callable, Generator, Iterable, Iterator, Sequence
+from collections.abc import Callable, Generator, Iterable, Iterator
 from contextlib import closing, suppress
 from dataclasses import replace
 from functools import partial
@@ -15,9 +15,7 @@ from isomer.media import Frame, FrameSource, OutputFormat, RenderOptions, Segmen
 from isomer.media.drawing.cover import mark_shown
 from isomer.media.frame import read_frames
 from isomer.media.labels import object_ids
-from isomer.media.reading.pipe import is_input_pipe
 from isomer.media.writing.frames import FrameCount, warn_if_empty, write_all
-from isomer.media.writing.pipe import is_output_pipe
 from isomer.objects.tracked_object import LazyMaps, MapSequence
 from isomer.objects.video_objects import VideoObjects
 from isomer.options import VideoOptions
@@ -72,20 +70,6 @@ def segment_frames(
             plan_segmenting(frames, options)
             with closing((stream or load_stream(options)).segment(frames)) as segmented:
                 yield from count_items(SEGMENTING, _warn_if_empty(segmented, options.threshold, frames))
-
-
-def segment_to_outputs(
-    frames: FrameSource,
-    outputs: Sequence[tuple[OutputFormat, Path]],
-    options: VideoOptions,
-    stream: Stream | None = None,
-    at: Location | None = None,
-) -> FrameCount:
-    """Segment a video and write its outputs; see `feed_frames`. A pipe cannot take back its frames."""
-    write = partial(write_outputs, frames, outputs=outputs, options=options)
-    if at or is_input_pipe(frames.path) or any(is_output_pipe(path) for _, path in outputs):
-        return write(segment_frames(frames, options, stream, at))
-    return feed_frames(frames, write, options, stream)
 
 
 def feed_frames[Result](

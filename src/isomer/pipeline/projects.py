@@ -28,7 +28,6 @@ from isomer.objects.video_objects import VideoObjects, label_shape
 from isomer.options import VideoOptions
 from isomer.options.object_selector import list_names, parse_time
 from isomer.options.option_group import get_options
-from isomer.pipeline.outputs import read_results, write_outputs
 from isomer.pipeline.points import has_points, resolve_points, select_at_points
 from isomer.pipeline.results import Results
 from isomer.pipeline.results.history import check_number, drop_undone, has_listed, keep_listed
@@ -45,6 +44,7 @@ from isomer.pipeline.results.project_video import is_same_video
 from isomer.pipeline.results.replacing import keeps_project
 from isomer.pipeline.storage.migration import back_up_project, migrate_project
 from isomer.pipeline.storage.store import finish_tracking, identify_objects, open_session
+from isomer.pipeline.writing import write_results
 from isomer.system.files import FileTransaction, report_write_errors
 from isomer.system.fingerprint import fingerprint
 from isomer.system.progress import show_progress
@@ -149,7 +149,7 @@ def write_project(
         if has_points(options):  # they change IDs, and the project shall stay as it is
             results = stack.enter_context(results.copy())
             options = select_at_points(frames, results, options)
-        return write_outputs(excerpt, read_results(frames, results, options, positions=positions), outputs, options)
+        return write_results(frames, results, options, outputs, excerpt, positions)
 
 
 def add_corrections(

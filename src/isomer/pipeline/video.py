@@ -13,14 +13,15 @@ from isomer.media.reading.pipe import open_pipe
 from isomer.media.reading.sampling import select_frames
 from isomer.media.writing.format_choice import choose_formats
 from isomer.media.writing.formats import find_existing, warn_unused_options
+from isomer.media.writing.still import find_formats
 from isomer.options import VideoOptions
 from isomer.options.keywords import VideoKeywords, read_keywords, show_keywords
 from isomer.options.object_selector import format_point
 from isomer.pipeline.corrected import find_corrected, write_corrected
-from isomer.pipeline.outputs import segment_to_outputs
 from isomer.pipeline.points import Location, check_location, resolve_points
 from isomer.pipeline.projects import open_project, write_project
 from isomer.pipeline.results.project import is_project
+from isomer.pipeline.writing import segment_to_outputs
 from isomer.system.damage import record_damage
 from isomer.system.progress import show_progress
 from isomer.system.recorded_warnings import record_warnings
@@ -104,8 +105,8 @@ def write_video(
         raise ArgumentError("at", at, "not for project files; use isomer correct --add")
     if at:
         check_location(at, options)
-    output_formats = [find_format(name) for name in dict.fromkeys(options.formats)]
-    warn_unused_options(options, output_formats)
+    output_formats = list(find_formats(options).values())
+    warn_unused_options(options, list(map(find_format, options.formats)))
     image16 = any(form.needs_image16 for form in output_formats)
     with allow_overwriting(overwrite), record_damage() as damaged, ExitStack() as stack:
         opened = None

@@ -14,6 +14,7 @@ from typing import Any, NamedTuple
 
 from isomer.errors import InputError
 from isomer.media import OUTPUT_FORMATS
+from isomer.media.writing.still import find_formats
 from isomer.options import VideoOptions
 from isomer.options.layer_options import LayerOptions
 from isomer.options.option_group import is_given
@@ -105,7 +106,8 @@ class OutputCache:
             if kind == PREVIEW and not (corrections or options.needs_ids) and options.edges == VideoOptions.edges:
                 return folder / PREVIEW_VIDEO
             settings = _digest([vars(options), options.has_layer_behind and is_given(options.background)])
-            path = folder / OUTPUTS / _digest([corrections, job.revision]) / settings / f"{kind}{_result_suffix(kind)}"
+            name = kind + _result_suffix(kind, options)
+            path = folder / OUTPUTS / _digest([corrections, job.revision]) / settings / name
             if path.exists() and path not in self._writing:
                 pass_on_kept_warnings(path)
                 return path
@@ -242,9 +244,9 @@ def _digest(content: object) -> str:
     return hashlib.sha256(json.dumps(content, sort_keys=True, default=str).encode()).hexdigest()[:16]
 
 
-def _result_suffix(kind: str) -> str:
+def _result_suffix(kind: str, options: VideoOptions) -> str:
     """Return the suffix of a result's file, that of a zip for a folder."""
     if kind in (TIMELINE, OBJECTS):
         return ".json"
     suffix = {PREVIEW: ".mp4", PROJECT: ".zip", SHEET: ".png"}.get(kind)
-    return suffix or Path(OUTPUT_FORMATS[kind].suffix).suffix or ".zip"
+    return suffix or Path(find_formats(options)[kind].suffix).suffix or ".zip"

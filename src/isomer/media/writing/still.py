@@ -34,7 +34,7 @@ def find_formats(options: VideoOptions) -> dict[str, OutputFormat]:
             raise ArgumentError("formats", name, f"has 16 bits, which {kind} lacks; write a PNG or a TIFF")
         if has_alpha and kind == "jpg":
             raise ArgumentError("frame", options.frame, "a JPEG has no transparency; write a PNG, or add background=B")
-        writer = partial(_StillWriter, kind=f".{kind}")
+        writer = partial(_StillWriter, kind=f".{kind}", has_16_bits=output.needs_image16)
         premultiplied = output.premultiplied and partial(writer, is_premultiplied=True)
         formats[name] = OutputFormat(output.render, writer, f"_{name}.{kind}", output.help, premultiplied)
     return formats
@@ -49,8 +49,11 @@ def write_only(output: OutputFormat, index: int) -> OutputFormat:
 class _StillWriter(FrameWriter):
     """Writes one frame with square pixels. It renders earlier ones too, because they set the color of a title."""
 
-    def __init__(self, *arguments: Any, kind: str, index: int = 0, is_premultiplied: bool = False) -> None:
+    def __init__(
+        self, *arguments: Any, kind: str, has_16_bits: bool, index: int = 0, is_premultiplied: bool = False
+    ) -> None:
         self.only_index, self._kind, self._is_premultiplied = index, kind, is_premultiplied
+        self._has_16_bits = has_16_bits
         super().__init__(*arguments)
 
     def _open(self, resources: ExitStack) -> None:
@@ -67,7 +70,7 @@ class _StillWriter(FrameWriter):
         image = resize_image(self._image, display_size(self._source))
         if self._kind == ".png":
             color_space = get_source_color_space(self._source)
-            data = png.add_signature(encode_image(image) if image.itemsize == 1 else encode_image16(image, color_space))
+            data = png.add_signature(encode_image16(image, color_space) if self._has_16_bits else encode_image(image))
         elif self._kind == ".tiff" and image.shape[2:] == (4,):
             data = tiff.encode(image, premultiplied=self._is_premultiplied)
         else:

@@ -77,7 +77,8 @@ class Timeline(BaseModel):
 
     `box` surrounds the objects of all frames, as x, y, width and height in fractions of the frame, and `boxes` those
     of each frame, if it has any. `pictures` has the box inside the bars of each frame, if it has any, and `blurred`
-    the frames whose bars are blurred, which a new background replaces too.
+    the frames whose bars are blurred, which a new background replaces too. With `aspect`, `viewports` has the box
+    that results show of each frame.
     """
 
     cuts: list[int]
@@ -87,6 +88,7 @@ class Timeline(BaseModel):
     boxes: list[tuple[float, float, float, float] | None]
     pictures: list[tuple[float, float, float, float] | None] = []
     blurred: list[int] = []
+    viewports: list[tuple[float, float, float, float]] = []
 
 
 class TitleLayout(BaseModel):
@@ -130,12 +132,12 @@ def create_result_router(queue: JobQueue) -> APIRouter:
 
     preview_options = take_with_hiding("threshold", "keep", "drop", "edges")
     object_options = take_with_hiding("threshold", "keep", "drop")
-    project_options, timeline_options = take("threshold", "keep", "drop"), take_with_hiding("keep", "drop")
+    project_options, timeline_options = take("threshold", "keep", "drop"), take_with_hiding("keep", "drop", "aspect")
     cutout_options = take(*_PICTURE, "invert", "outline", "untouched")
     hidden_options = take(*_PICTURE, "background", background="blur")
     title_names = (name for name in _LAYERS if name.startswith(("title", "object_", "invert", "untouched")))
-    title_options = take("keep", "drop", "background", *title_names, required="title")
-    result_options = take(*_PICTURE, "objects", "background", *_LAYERS)
+    title_options = take("keep", "drop", "background", "aspect", *title_names, required="title")
+    result_options = take(*_PICTURE, "objects", "background", *_LAYERS, "aspect", "frame", "frame_type")
 
     def find(job_id: str) -> Job:
         return find_finished_job(queue, job_id)
@@ -188,15 +190,16 @@ def create_result_router(queue: JobQueue) -> APIRouter:
     @router.get("/cutout/{frame}", response_class=Response, responses={200: {"content": {"image/png": {}}}})
     async def cutout(job_id: str, frame: int, values: dict[str, Any] = cutout_options) -> Response:
         """Get one frame of the result `cutouts`, RGBA of the video's size."""
-        return Response(await render(job_id, frame, frame_tasks.render_cutout, values, True), media_type="image/png")
+        values = values | {"formats": ["cutouts"]}
+        return Response(await render(job_id, frame, frame_tasks.render_frame, values, True), media_type="image/png")
 
     @router.get("/hidden/{frame}", response_class=Response, responses={200: {"content": {"image/png": {}}}})
     async def hidden(job_id: str, frame: int, values: dict[str, Any] = hidden_options) -> Response:
         """Get one frame of the result `composites` with `invert`, for a background that hides the objects."""
-        values = values | {"invert": True}
+        values = values | {"invert": True, "formats": ["composites"]}
         if not VideoOptions.from_dict(values).hiding:
             raise ArgumentError("background", values["background"], "hides nothing; use blur, pixelate or a color")
-        return Response(await render(job_id, frame, frame_tasks.render_hidden, values, True), media_type="image/png")
+        return Response(await render(job_id, frame, frame_tasks.render_frame, values, True), media_type="image/png")
 
     @router.get("/title")
     async def title(job_id: str, values: dict[str, Any] = title_options) -> TitleLayout:

@@ -1,10 +1,10 @@
 """Tasks about single frames of a finished job, too quick to be stored or to wait for a download."""
 
 import base64
-from collections.abc import Iterator
 from dataclasses import replace
-from itertools import chain
+from functools import partial
 from pathlib import Path
+from tempfile import TemporaryDirectory
 from typing import Any
 
 import cv2
@@ -12,12 +12,10 @@ import numpy as np
 from numpy.typing import NDArray
 
 from isomer.masks import window_box, window_fractions, window_size
-from isomer.media import OUTPUT_FORMATS, RenderOptions, SegmentedFrame
-from isomer.media.drawing.cover import COVER_CONTEXT, NeighborCover
-from isomer.media.drawing.titles.title import Title
-from isomer.media.frame import Source, read_frames
+from isomer.media import RenderOptions
+from isomer.media.frame import read_frames
 from isomer.media.images.files import encode_image
-from isomer.media.writing.title_pass import choose_picture, place_title
+from isomer.media.writing.still import find_formats
 from isomer.objects.geometry import Point, cell_at
 from isomer.options import VideoOptions
 from isomer.pipeline.editing.layers import Layers
@@ -25,6 +23,9 @@ from isomer.pipeline.outputs import refine_results, select_maps
 from isomer.pipeline.results import Results
 from isomer.pipeline.results.cover_results import CoverResults
 from isomer.pipeline.results.job import job_results
+from isomer.pipeline.titles import find_title
+from isomer.pipeline.writing import write_results
+from isomer.serve.jobs import SCRATCH
 from isomer.serve.options import Limits
 from isomer.serve.workers.preview import encode_picture, open_preview, preview_size, read_preview_frame, start_rendering
 from isomer.serve.workers.search import open_results
@@ -39,38 +40,23 @@ def render_picture(folder: Path, limits: Limits, position: int, options: VideoOp
     return encode_picture(render(read_preview_frame(folder, position), position))
 
 
-def render_cutout(folder: Path, limits: Limits, position: int, options: VideoOptions) -> bytes:
-    """Return a frame as in the output format `cutouts`, PNG."""
-    [frame], render_options = _read_near(folder, limits, position, 0, options)
-    return encode_image(OUTPUT_FORMATS["cutouts"].render(frame, render_options))
-
-
-def render_hidden(folder: Path, limits: Limits, position: int, options: VideoOptions) -> bytes:
-    """Return a frame of the output format `composites`, for options that hide the objects, PNG."""
-    frames, render_options = _read_near(folder, limits, position, COVER_CONTEXT, options)
-    cover = NeighborCover(options.threshold)
-    covered = [*chain.from_iterable(map(cover.add, frames)), *cover.flush()]
-    [frame] = (frame for frame in covered if frame.index == position)
-    return encode_image(OUTPUT_FORMATS["composites"].render(frame, render_options))
-
-
-def _read_near(
-    folder: Path, limits: Limits, position: int, reach: int, options: VideoOptions
-) -> tuple[Iterator[SegmentedFrame], RenderOptions]:
-    """Return the frames within `reach` of a position, and the options to render them."""
-    source, results = open_upload(folder, limits), open_results(folder, options)
-    positions = range(max(position - reach, 0), min(position + reach + 1, len(results)))
-    cropped = replace(options, crop=read_crop(folder))
-    frames = refine_results(source, results, cropped, keeps_network=True, positions=positions)
-    return frames, RenderOptions.from_options(fix_title(source, results, options), source)
+def render_frame(folder: Path, limits: Limits, position: int, options: VideoOptions) -> bytes:
+    """Return a frame as the one format of some options has it, as an image of their `frame_type`."""
+    options = replace(options, frame=position, crop=read_crop(folder))
+    [output] = find_formats(options).values()
+    source, results = open_upload(folder, limits, image16=output.needs_image16), open_results(folder, options)
+    with TemporaryDirectory(dir=folder, prefix=SCRATCH, ignore_cleanup_errors=True) as scratch:
+        path = Path(scratch, output.suffix)
+        read = partial(refine_results, keeps_network=True)  # a frame without an object is no error here
+        write_results(source, results, options, [(output, path)], source, read=read)
+        return path.read_bytes()
 
 
 def arrange_title(folder: Path, limits: Limits, options: VideoOptions) -> dict[str, Any]:
     """Return the title of some options at the size of the preview, as `result_routes.TitleLayout`."""
     source, results = open_upload(folder, limits), open_results(folder, options)
     scale = np.divide(preview_size(source), source.size)
-    picture = choose_picture(results.pictures, source.size)
-    title = _place_title(source, results, options)
+    title, picture = find_title(source, results, options)
     if not title.color:
         [frame], values = read_frames(source, 0, 1), select_maps(results, options)[0]
         alpha = np.asarray(cv2.resize(values, source.size)[picture], np.uint8)
@@ -87,24 +73,6 @@ def arrange_title(folder: Path, limits: Limits, options: VideoOptions) -> dict[s
         "picture": window_fractions(picture, source.size),
         "image": f"data:image/png;base64,{base64.b64encode(png).decode()}",
     }
-
-
-def fix_title(source: Source, results: Results, options: VideoOptions) -> VideoOptions:
-    """Return options with the size and the place that `arrange_title` gives their title; a sticker has its own."""
-    if options.title is None or options.is_sticker:
-        return options
-    title = _place_title(source, results, options)
-    assert title.place
-    return replace(
-        options, title_size=title.size, title_place=options.title_place or f"{title.place.x},{title.place.y}"
-    )
-
-
-def _place_title(source: Source, results: Results, options: VideoOptions) -> Title:
-    render_options, maps = RenderOptions.from_options(options, source), select_maps(results, options)
-    place_title(render_options, source.size, results.pictures, maps.__getitem__, results.cuts)
-    assert render_options.title
-    return render_options.title
 
 
 def find_object(folder: Path, limits: Limits, position: int, point: Point, is_for_cover: bool) -> int | None:

@@ -7,35 +7,42 @@ import shutil
 import tempfile
 import zipfile
 from collections import deque
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import closing
 from dataclasses import dataclass, replace
+from functools import partial
 from itertools import pairwise
 from pathlib import Path
+from typing import Any
 
 import numpy as np
 
 from isomer.masks import window_fractions
-from isomer.media import OUTPUT_FORMATS, Frame, FrameSource, OutputFormat, SegmentedFrame
+from isomer.media import OUTPUT_FORMATS, FrameSource, SegmentedFrame
 from isomer.media.bars import has_blurred_bars
 from isomer.media.drawing.cover import NeighborCover
 from isomer.media.frame import read_frames
 from isomer.media.images.files import encode_image
 from isomer.media.labels import MAX_ID, resize_labels
+from isomer.media.writing.still import find_formats
 from isomer.objects.contact_sheet import thumbnails
 from isomer.objects.geometry import box_around, depth_in
 from isomer.objects.tracked_object import TrackedObject
 from isomer.objects.video_objects import VideoObjects
 from isomer.options import VideoOptions
-from isomer.pipeline import read_results, select_maps, write_outputs
+from isomer.pipeline import read_results, select_maps
 from isomer.pipeline.correction_sheet import draw_correction_sheet
 from isomer.pipeline.hiding.objects import HiddenObjects
 from isomer.pipeline.outputs import SegmentedFrames
 from isomer.pipeline.results import Results
 from isomer.pipeline.results.project import SUFFIX, default_project_path
+from isomer.pipeline.titles import fix_title
+from isomer.pipeline.viewports import plan_viewports
+from isomer.pipeline.writing import write_results
 from isomer.serve.errors import OutdatedError
 from isomer.serve.jobs import SCRATCH
 from isomer.serve.options import Limits
-from isomer.serve.workers.frame_tasks import fix_title, to_data_url
+from isomer.serve.workers.frame_tasks import to_data_url
 from isomer.serve.workers.preview import open_preview, write_preview
 from isomer.serve.workers.projects import export_project
 from isomer.serve.workers.search import needs_search, open_results, store_search
@@ -75,8 +82,7 @@ def write_result(
             raise OutdatedError
         written = Path(scratch) / path.name
         if request.kind in OUTPUT_FORMATS:
-            segmented = read_results(_count_frames(source, quota, report), results, options, keeps_network=True)
-            _write_output(written, OUTPUT_FORMATS[request.kind], source, segmented, fix_title(source, results, options))
+            _write_output(written, source, results, options, partial(_read_and_count, quota, report))
         elif request.kind == PREVIEW:
             write_preview(written, folder, source, results, options, report)
         elif request.kind == OBJECTS:
@@ -104,20 +110,24 @@ def _needs_image16(kind: str) -> bool:
     return kind in OUTPUT_FORMATS and OUTPUT_FORMATS[kind].needs_image16
 
 
-def _count_frames(source: FrameSource, quota: _FolderQuota, report: Report) -> Iterator[Frame]:
-    """Yield the frames of a source, and count those that have been written."""
-    for position, frame in enumerate(source):
-        if position:
-            quota.add_frame()
-            report(position, source.count)
-        yield frame
+def _read_and_count(
+    quota: _FolderQuota, report: Report, source: FrameSource, *arguments: Any, positions: range | None
+) -> SegmentedFrames:
+    """Yield the frames of `read_results`, and count those that have been written."""
+    with closing(read_results(source, *arguments, keeps_network=True, positions=positions)) as frames:
+        for position, frame in enumerate(frames):
+            if position:
+                quota.add_frame()
+                report(position, source.count)
+            yield frame
 
 
 def _write_output(
-    path: Path, output: OutputFormat, source: FrameSource, segmented: SegmentedFrames, options: VideoOptions
+    path: Path, source: FrameSource, results: Results, options: VideoOptions, read: Callable[..., SegmentedFrames]
 ) -> None:
+    [output] = find_formats(options).values()
     target = path.with_name("images") if output.is_folder else path
-    write_outputs(source, segmented, [(output, target)], options)
+    write_results(source, results, fix_title(source, results, options), [(output, target)], source, read=read)
     if output.is_folder:
         _move_to_zip(sorted(target.iterdir()), path)
 
@@ -172,6 +182,7 @@ def _describe_timeline(source: FrameSource, results: Results, options: VideoOpti
         frame = SegmentedFrame.from_mask(position, "", 0.0, resize_labels(mask.view(np.uint8), shape))
         cover.add(frame.replace(starts_shot=position in results.cuts))
     deque(cover.flush(), maxlen=0)
+    viewports = plan_viewports(source, results, options, results.shots if options.aspect else [])
     return {
         "cuts": results.cuts,
         "empty": empty,
@@ -180,6 +191,7 @@ def _describe_timeline(source: FrameSource, results: Results, options: VideoOpti
         "boxes": boxes,
         "pictures": [picture and window_fractions(picture, source.size) for picture in results.pictures],
         "blurred": list(_find_blurred_bars(source, results)),
+        "viewports": [window_fractions(viewport, source.size) for viewport in viewports.values()],
     }
 
 
