@@ -329,7 +329,10 @@ class _ProjectFrames(SampledFrames):
 
     def __init__(self, source: FrameSource, project: Project) -> None:
         stored, self._expected, self.video = project.options, len(project.frame_times), source
-        super().__init__(source, stored.stride, stored.start, stored.end)
+        # Version 0.8.0 took a timecode for another frame if the video lacks some.
+        start = project.frame_times[0].index if _is_timecode(stored.start) else stored.start
+        end = project.frame_times[-1].index + stored.stride - 1 if _is_timecode(stored.end) else stored.end
+        super().__init__(source, stored.stride, start, end)
         self.keep_last_frame(project.frame_times[-1].index)
 
     def __iter__(self) -> Iterator[Frame]:
@@ -342,6 +345,10 @@ class _ProjectFrames(SampledFrames):
                 f"{self.path}: has {number} frames, but its project has {self._expected}; restore the original file or "
                 "create the project again"
             )
+
+
+def _is_timecode(time: str | int | None) -> bool:
+    return time is not None and parse_time(str(time)).timecode is not None
 
 
 def _locate_video(path: Path, project: Project) -> Path:

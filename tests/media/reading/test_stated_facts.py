@@ -1,5 +1,6 @@
 """Times as people type them, excerpts with their audio, and what a file states besides its frames."""
 
+import json
 import zipfile
 from fractions import Fraction
 from pathlib import Path
@@ -162,6 +163,19 @@ def test_a_time_before_the_excerpt_is_refused(
         assert main([command, str(excerpt_project), option, f"0.5,0.5@{time}", "-q"]) == 2
         assert "before the first frame, 30, at 1.20 s" in capsys.readouterr().err
     assert not read_project(excerpt_project).corrections
+
+
+def test_a_project_keeps_the_frames_that_its_timecodes_once_meant(tmp_path: Path) -> None:
+    """Counted without the four frames that this video lacks, these timecodes are the frames 6 and 9."""
+    video = encode(tmp_path / "clip.mp4", moving_images(16), times=[n / 25 for n in (0, *range(5, 20))])
+    masks, project = write_masks(tmp_path / "masks", range(6, 10)), tmp_path / "clip.isomer.json"
+    assert main(["convert", str(masks), "--video", str(video), "-o", str(project), "-q"]) == 0
+    content = json.loads(project.read_text())
+    assert (int(content["start"]), int(content["end"])) == (6, 9)
+    content |= {"start": "00:00:00:06", "end": "00:00:00:09"}
+    project.write_text(json.dumps(content))
+    assert main(["segment", str(project), "--format", "masks", "-o", str(tmp_path / "out"), "-q"]) == 0
+    assert sorted(int(path.stem) for path in (tmp_path / "out").glob("*.png")) == [6, 7, 8, 9]
 
 
 def test_a_project_of_masks_keeps_the_rate_of_its_images(tmp_path: Path) -> None:

@@ -72,7 +72,7 @@ def _read_curve(tag: memoryview) -> NDArray[np.float64]:
     if bytes(tag[:4]) == b"curv":
         points = np.frombuffer(tag, ">u2", int.from_bytes(tag[8:12]), 12)
         if len(points) > 1:
-            return np.interp(_CODES, np.linspace(0, 1, len(points)), points / _MAX_CODE)
+            return np.asarray(np.interp(_CODES, np.linspace(0, 1, len(points)), points / _MAX_CODE))
         gamma = points[0] / 256 if len(points) else 1
         return np.asarray(_CODES**gamma)
     kind = int.from_bytes(tag[8:10])
