@@ -162,7 +162,7 @@ def write_masks(project: Path) -> np.ndarray:
 
 
 @pytest.mark.filterwarnings("ignore:.*no object")
-@pytest.mark.parametrize("seed", [0, *(pytest.param(seed, marks=pytest.mark.heavy) for seed in (1, 2, 3))])
+@pytest.mark.parametrize("seed", [5, *(pytest.param(seed, marks=pytest.mark.heavy) for seed in (1, 2, 4, 7))])
 def test_the_masks_are_those_of_the_same_list_made_in_one_go(
     seed: int, start: Start, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
