@@ -97,9 +97,22 @@ def how_to_install(extra: str = "") -> str:
     # The newest OpenCV has no wheel for older Macs.
     command = "pip install --prefer-binary" if sys.platform == "darwin" else "pip install"
     package = f"{_find_folder() or 'isomer-vos'}{f'[{extra}]' if extra else ''}"
-    if extra in _WITHOUT_WHEELS and sys.version_info >= (3, 15):
+    if extra in _WITHOUT_WHEELS and _lacks_wheels():
         return f"in an environment of Python 3.14, run: {command} {_quote(package)}"
     return f"run: {program}{command} {_quote(package)}"
+
+
+def how_to_use_cuda() -> str:
+    """Return the commands that put every network on an NVIDIA GPU."""
+    command = 'pip install "onnxruntime-gpu[cuda,cudnn]"'
+    if _lacks_wheels():
+        return f"install Isomer in an environment of Python 3.14, and there run: {command}"
+    return f"run: pip uninstall -y onnxruntime; then run: {command}"
+
+
+def _lacks_wheels() -> bool:
+    """Whether this Python can install neither Ray nor ONNX Runtime."""
+    return sys.version_info >= (3, 15)
 
 
 def format_command(*words: object) -> str:

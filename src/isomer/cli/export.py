@@ -16,7 +16,7 @@ from isomer.cli._overwrite import add_overwrite_argument, confirm_overwrite
 _SUFFIXES = {"onnx": ".onnx", "openvino": ".xml", "torch": ".pt2", "package": ".onnx"}
 _SECOND_FILES = {"openvino": ".bin", "package": ".safetensors"}
 
-NEEDS = ("export", "torch", "safetensors")
+NEEDS = ("torch", "torch", "safetensors")
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:

@@ -9,12 +9,11 @@ from importlib.util import find_spec
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from isomer.errors import ArgumentError, require
+from isomer.errors import ArgumentError, how_to_use_cuda, require
 from isomer.options import SegmenterOptions
 from isomer.options.option_group import get_options
 from isomer.runtime.backend import Backend, read_encoder
 from isomer.runtime.devices import (
-    INSTALL_FOR_CUDA,
     ONNX_DEVICES,
     OPENVINO_DEVICES,
     Runtime,
@@ -149,7 +148,7 @@ def _gpu_is_usable() -> bool:
         return False
     if find_spec("torch") is None:
         if sys.platform != "darwin" and "cuda" not in list_onnx_devices():
-            _log.info("there is a GPU driver; to use an NVIDIA GPU, run: %s", INSTALL_FOR_CUDA)
+            _log.info("there is a GPU driver; to use an NVIDIA GPU, %s", how_to_use_cuda())
         return False
     from isomer.runtime.backends.pytorch import best_device
 

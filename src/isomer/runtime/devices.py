@@ -18,9 +18,6 @@ if TYPE_CHECKING:
 OPENVINO_DEVICES = ("gpu", "npu")
 ONNX_DEVICES = ("cuda", "coreml", "directml")
 
-INSTALL_FOR_CUDA = 'pip uninstall -y onnxruntime; then run: pip install "onnxruntime-gpu[cuda,cudnn]"'
-"""The commands that put every network on an NVIDIA GPU."""
-
 
 @dataclass(frozen=True)
 class Runtime:

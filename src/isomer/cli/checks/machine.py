@@ -8,8 +8,9 @@ from importlib.util import find_spec
 from pathlib import Path
 
 from isomer.cli.checks.result import CheckResult, CheckState
+from isomer.errors import how_to_install, how_to_use_cuda
 from isomer.runtime import machine
-from isomer.runtime.devices import INSTALL_FOR_CUDA, describe_failure
+from isomer.runtime.devices import describe_failure
 from isomer.weights import BUNDLED_WEIGHTS
 
 
@@ -22,7 +23,9 @@ def check_gpu() -> CheckResult:
     if "cuda" in list_onnx_devices():
         return _check_cuda()
     if find_spec("torch") is None:
-        remedy = "try the device coreml" if sys.platform == "darwin" else f"for an NVIDIA GPU, run: {INSTALL_FOR_CUDA}"
+        remedy = f"for an NVIDIA GPU, {how_to_use_cuda()}"
+        if sys.platform == "darwin":
+            remedy = "try the device coreml" if find_spec("onnxruntime") else f"for CoreML, {how_to_install('onnx')}"
         return CheckResult("gpu", CheckState.absent, f"there is a GPU driver, but nothing uses it; {remedy}")
     import torch
 
@@ -31,7 +34,7 @@ def check_gpu() -> CheckResult:
     device = best_device()
     if device == "cuda":
         used = f"{torch.cuda.get_device_name()}, by PyTorch {torch.__version__}, for the main network only"
-        return CheckResult("gpu", CheckState.ok, f"{used}; for all networks, run: {INSTALL_FOR_CUDA}")
+        return CheckResult("gpu", CheckState.ok, f"{used}; for all networks, {how_to_use_cuda()}")
     if device == "mps":
         return CheckResult("gpu", CheckState.ok, f"Apple's, by PyTorch {torch.__version__}")
     if torch.version.cuda is None and torch.version.hip is None:
@@ -48,7 +51,7 @@ def _check_cuda() -> CheckResult:
     try:
         open_session(BUNDLED_WEIGHTS / "edges.onnx", "cuda").run(None, PROBES["edges"]())
     except Exception as error:  # the errors of ONNX Runtime have no common base class
-        remedy = f'run: {INSTALL_FOR_CUDA}, or "onnxruntime-gpu[cuda,cudnn]<1.27" for a driver before 580'
+        remedy = f'{how_to_use_cuda()}, or "onnxruntime-gpu[cuda,cudnn]<1.27" for a driver before 580'
         problem = f"ONNX Runtime cannot use CUDA ({describe_failure(error)}); check the driver, or {remedy}"
         return CheckResult("gpu", CheckState.wrong, problem)
     return CheckResult("gpu", CheckState.ok, "ONNX Runtime runs the networks with CUDA")

@@ -91,7 +91,7 @@ def check_file(path: Path, kind: str) -> None:
     suffix, packages, *_ = FORMATS[kind]
     if path.suffix != suffix:
         raise InputError(f"{path}: has another suffix than this format; use {suffix}")
-    require(f"the format {kind}", "export", *packages)
+    require(f"the format {kind}", "openvino" if kind == "openvino" else "export", *packages)
 
 
 def _check_and_publish(
