@@ -125,6 +125,16 @@ def test_an_object_that_only_a_click_has_found_is_tracked_again():
     assert not is_covered[truths == 1].any()
 
 
+def test_the_masks_of_another_tool_are_hidden_as_they_are():
+    truths = film()
+    for index, truth in enumerate(truths):
+        write_image(Path("masks", f"{index:05d}.png"), (truth == 2) * np.uint8(255))
+    assert run("convert masks --video clip -o clip.isomer.json") == 0
+    is_covered = hide("clip.isomer.json")
+    assert is_covered[truths == 2].all()
+    assert not is_covered[truths == 1].any()
+
+
 def test_a_job_is_searched_once_for_a_single_object():
     folder, limits = Path("job"), Limits()
     truths = film(folder="job/frames")

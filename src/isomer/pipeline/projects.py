@@ -29,7 +29,6 @@ from isomer.options import VideoOptions
 from isomer.options.object_selector import list_names, parse_time
 from isomer.options.option_group import get_options
 from isomer.pipeline.points import has_points, resolve_points, select_at_points
-from isomer.pipeline.results import Results
 from isomer.pipeline.results.history import check_number, drop_undone, has_listed, keep_listed
 from isomer.pipeline.results.project import (
     FIXED_OPTIONS,
@@ -42,6 +41,7 @@ from isomer.pipeline.results.project import (
 )
 from isomer.pipeline.results.project_video import is_same_video
 from isomer.pipeline.results.replacing import keeps_project
+from isomer.pipeline.results.results import Origin, Results
 from isomer.pipeline.storage.migration import back_up_project, migrate_project
 from isomer.pipeline.storage.store import finish_tracking, identify_objects, open_session
 from isomer.pipeline.writing import write_results
@@ -287,6 +287,7 @@ def create_project_from_masks(
         made_from = fingerprint(files=list_frame_files(Path(masks)))
         if not overwrite and keeps_project(Path(out), source.path, options, made_from):
             return len(results)
+        results.origin = Origin.IMPORT
         identify_objects(SampledFrames(source, options.stride, options.start, options.end), results)
         if len(labels) == len(results):
             times = results.frame_times
