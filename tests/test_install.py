@@ -23,7 +23,7 @@ from stand_ins.packages import install
 
 import isomer
 from isomer.cli.main import add_command, build_parser, main
-from isomer.errors import how_to_install
+from isomer.errors import how_to_install, how_to_use_cuda
 from isomer.weights import BUNDLED_WEIGHTS, NETWORKS
 
 ROOT = Path(__file__).resolve().parents[1]
@@ -191,6 +191,11 @@ def test_install_commands_ask_for_another_python_only_where_wheels_are_missing()
     pretend_python_version(3, 15)
     assert how_to_install("serve").startswith("run: ")
     assert how_to_install("cluster").startswith("in an environment of Python 3.14, run: pip install ")
+
+
+def test_the_advice_for_cuda_names_a_python_that_has_its_wheel() -> None:
+    pretend_python_version(3, 15)
+    assert how_to_use_cuda().startswith("install Isomer in an environment of Python 3.14, and there run: pip install ")
 
 
 def test_install_commands_for_macs_prefer_wheels() -> None:

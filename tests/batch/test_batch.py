@@ -15,6 +15,7 @@ from pathlib import Path
 import cv2
 import numpy as np
 import pytest
+from optional_packages import import_or_skip
 from PIL import Image
 from stand_ins.packages import uninstall
 from stand_ins.terminals import format_log_as_command
@@ -389,7 +390,7 @@ def kill_one_worker(shard_folder: Path) -> Iterator[list[int]]:
 def test_batch_survives_a_bad_video_and_a_killed_worker_and_resumes(
     weights: Path, write_clip: WriteClip, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    pytest.importorskip("ray", reason="needs the extra cluster")
+    import_or_skip("ray")
     short = write_clip(tmp_path / "in" / "short.mp4", [2.0] * 7)
     long = write_clip(tmp_path / "in" / "sub" / "long.mp4", [0.0] * 3 + [0.7] * 60)
     (tmp_path / "in" / "text.mp4").write_text("this is no video\n")
@@ -525,7 +526,7 @@ def test_a_batch_that_a_signal_ends_leaves_nothing_half_written(
     has_ray: bool, weights: Path, write_clip: WriteClip, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     if has_ray:
-        pytest.importorskip("ray", reason="needs the extra cluster")
+        import_or_skip("ray")
     else:
         uninstall("ray")
     clip, out = write_clip(tmp_path / "clip.mp4", [0.7] * 600), tmp_path / "out"
@@ -566,7 +567,7 @@ def test_settings_are_refused_before_anything_is_done() -> None:
 def test_unreachable_cluster_is_reported_at_once(
     write_clip: WriteClip, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    pytest.importorskip("ray", reason="needs the extra cluster")
+    import_or_skip("ray")
     clip = write_clip(tmp_path / "clip.mp4", [2.0])
     assert main(["batch", str(clip), "-o", str(tmp_path / "out"), "--address", "127.0.0.1:1", "-q"]) == 2
     assert "--address 127.0.0.1:1: Ray cannot be" in capsys.readouterr().err
@@ -576,7 +577,7 @@ def test_unreachable_cluster_is_reported_at_once(
 def test_unknown_model_is_reported_before_any_video(
     write_clip: WriteClip, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    pytest.importorskip("ray", reason="needs the extra cluster")
+    import_or_skip("ray")
     clip = write_clip(tmp_path / "clip.mp4", [2.0])
     command = ["batch", str(clip), "-o", str(tmp_path / "out"), "--model", "isomer_mobilenet", "-q"]
     assert main([*command, "--cpus", "1"]) == 2

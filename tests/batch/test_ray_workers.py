@@ -6,6 +6,7 @@ import sys
 from types import SimpleNamespace
 
 import pytest
+from optional_packages import import_or_skip
 from stand_ins.devices import pretend_cluster
 from stand_ins.packages import uninstall
 
@@ -57,7 +58,7 @@ def test_a_gpu_that_no_worker_would_get_is_refused(gpus: int, device: str, messa
 
 @pytest.mark.slow
 def test_ray_is_private_even_if_it_was_imported_before(tmp_path) -> None:
-    pytest.importorskip("ray")
+    import_or_skip("ray")
     code = """
 import os, ray
 from isomer.batch.options import BatchOptions, Resources

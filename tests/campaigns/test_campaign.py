@@ -5,11 +5,12 @@ import sys
 from pathlib import Path
 
 import pytest
+from optional_packages import import_or_skip
 
 if sys.platform != "linux":
     pytest.skip("the campaign looks into /proc", allow_module_level=True)
 for extra in ("torch", "safetensors", "pydantic", "yaml", "ray"):
-    pytest.importorskip(extra)
+    import_or_skip(extra)
 
 KINDS = ["media", "images", "documents", "manifests", "recipes", "checkpoints", "flows", "zips", "streams", "names"]
 

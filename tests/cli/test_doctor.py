@@ -10,6 +10,7 @@ import av
 import cv2
 import numpy as np
 import pytest
+from optional_packages import import_or_skip
 from stand_ins.devices import pretend_devices, pretend_gpu_driver, pretend_unusable_cuda_in_pytorch
 from stand_ins.machines import name_processor, pretend_control_groups
 from stand_ins.packages import break_warping, damage_opencv, install, remove_codecs, uninstall
@@ -265,7 +266,7 @@ def test_gpu_without_pytorch_is_reported(gpu_driver: None) -> None:
 
 @pytest.mark.filterwarnings("ignore:Specified provider")
 def test_cuda_without_its_libraries_is_reported(gpu_driver: None) -> None:
-    ort = pytest.importorskip("onnxruntime")
+    ort = import_or_skip("onnxruntime")
     if "CUDAExecutionProvider" in ort.get_available_providers():
         pytest.skip("CUDA may work here")
     pretend_devices(onnx=["cuda"])

@@ -10,6 +10,7 @@ import av
 import numpy as np
 import pytest
 from drawn_objects import BOXES, render_boxes
+from optional_packages import import_or_skip
 from PIL import Image, PngImagePlugin
 from stand_ins.disks import after_creating_partial_output
 from stand_ins.shortcuts import export_an_addition
@@ -369,7 +370,7 @@ def test_export_keeps_files_that_are_not_named(
     options: str, name: str, weights: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     for package in ("onnxscript", "onnxruntime", "openvino"):
-        pytest.importorskip(package)
+        import_or_skip(package)
 
     export_an_addition()
     for file in ("runs/best.safetensors", name):  # a checkpoint as a training writes it

@@ -7,6 +7,7 @@ import cv2
 import numpy as np
 import pytest
 from numpy.typing import NDArray
+from optional_packages import import_or_skip
 from stand_ins.packages import uninstall
 
 from isomer.datasets.synthetic.scene import Scene
@@ -39,7 +40,7 @@ def in_openvino(source: Image, target: Image, size: int, iterations: int) -> Flo
 
 
 def in_onnxruntime(source: Image, target: Image, size: int, iterations: int) -> Flow:
-    pytest.importorskip("onnxruntime")
+    import_or_skip("onnxruntime")
     return RAFTFlow(iterations, size, "onnx").estimate(source, target)
 
 
@@ -179,7 +180,7 @@ def test_raft_runs_without_pytorch() -> None:
 
 
 def test_raft_falls_back_to_onnx_runtime_and_names_the_package_if_both_are_missing() -> None:
-    pytest.importorskip("onnxruntime")
+    import_or_skip("onnxruntime")
     uninstall("openvino")
 
     blank = np.zeros((64, 64, 3), np.uint8)

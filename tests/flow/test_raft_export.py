@@ -2,11 +2,12 @@ from pathlib import Path
 
 import numpy as np
 import pytest
+from optional_packages import import_or_skip
 
 from isomer.datasets.synthetic.scene import Scene
 
 torch = pytest.importorskip("torch", reason="needs PyTorch")
-onnxruntime = pytest.importorskip("onnxruntime")
+onnxruntime = import_or_skip("onnxruntime")
 pytest.importorskip("onnxscript")
 
 from isomer.recipes.raft import RAFTSmall, export_raft  # noqa: E402

@@ -5,6 +5,7 @@ from pathlib import Path
 import cv2
 import numpy as np
 import pytest
+from optional_packages import import_or_skip
 
 torch = pytest.importorskip("torch", reason="needs PyTorch")
 
@@ -77,7 +78,7 @@ def test_exported_files_match_pytorch(kind: str, tmp_path: Path) -> None:
     from isomer.runtime.exporting.export import FORMATS, export_network
 
     for package in FORMATS[kind].packages:
-        pytest.importorskip(package, reason=f"needs {package}")
+        import_or_skip(package)
     model = create_model("isomer_dinov2", pretrained=False)
     assert isinstance(model.backbone_x, FrozenDinov2)
     del model.backbone_x.dinov2.blocks[1:]  # all are alike

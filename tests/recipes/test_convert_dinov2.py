@@ -2,10 +2,11 @@ from pathlib import Path
 
 import numpy as np
 import pytest
+from optional_packages import import_or_skip
 from stand_ins.limits import set_limits
 
 torch = pytest.importorskip("torch", reason="needs PyTorch")
-onnxruntime = pytest.importorskip("onnxruntime")
+onnxruntime = import_or_skip("onnxruntime")
 pytest.importorskip("onnxscript")
 
 from isomer.model.encoders.dinov2 import DINOv2Small  # noqa: E402

@@ -10,6 +10,7 @@ from pathlib import Path
 import numpy as np
 import pytest
 from numpy.typing import NDArray
+from optional_packages import import_or_skip
 from stand_ins.packages import uninstall
 from stand_ins.work import forbid_work
 
@@ -35,7 +36,7 @@ with_conversion = pytest.mark.parametrize(
 @pytest.fixture(params=list(_PACKAGES))
 def backend_name(request: pytest.FixtureRequest) -> str:
     for package in _PACKAGES[request.param]:
-        pytest.importorskip(package)
+        import_or_skip(package)
     return str(request.param)
 
 

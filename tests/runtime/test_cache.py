@@ -7,6 +7,7 @@ from pathlib import Path
 
 import numpy as np
 import pytest
+from optional_packages import import_or_skip
 from stand_ins.limits import set_limits
 from stand_ins.machines import remove_home
 
@@ -45,7 +46,7 @@ def test_damaged_network_is_created_again(
     backend: str,
     damage: Callable[[Path], None],
 ) -> None:
-    pytest.importorskip({"openvino": "openvino", "onnx": "onnxruntime"}[backend])
+    import_or_skip({"openvino": "openvino", "onnx": "onnxruntime"}[backend])
     monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path))
     image = np.random.default_rng(0).integers(0, 256, (1, 64, 96, 3), np.uint8)
     expected = create_backend(weights, backend)(image, image)

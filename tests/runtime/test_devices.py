@@ -11,6 +11,7 @@ from typing import Any
 import numpy as np
 import pytest
 from drawn_objects import BOXES, render_boxes
+from optional_packages import import_or_skip
 from stand_ins.devices import (
     break_cuda,
     compile_for_processor,
@@ -82,7 +83,7 @@ def test_a_missing_device_is_refused() -> None:
 @pytest.mark.heavy
 def test_the_device_reaches_main_network_detail_and_flow(all_devices: None) -> None:
     """The stand-in for CUDA is the processor."""
-    pytest.importorskip("onnxruntime")
+    import_or_skip("onnxruntime")
 
     runs = run_device_on_processor("cuda:1")
 
@@ -94,6 +95,7 @@ def test_the_device_reaches_main_network_detail_and_flow(all_devices: None) -> N
 
 
 def test_the_device_reaches_the_tracker(all_devices: None, color_network: None) -> None:
+    import_or_skip("onnxruntime")
     runtimes = record_tracker_runtimes()
     Segmenter(tracking=448, detail=0, backend="onnx", device="cuda:1")
     assert [(runtime.backend, runtime.device) for runtime in runtimes] == [("onnx", "cuda:1")]
@@ -102,7 +104,7 @@ def test_the_device_reaches_the_tracker(all_devices: None, color_network: None) 
 @pytest.mark.slow
 def test_all_parts_of_sam2_run_on_the_device(all_devices: None, caplog: pytest.LogCaptureFixture) -> None:
     """The stand-in for CUDA is the processor, which gets the graphs that a device gets."""
-    pytest.importorskip("onnxruntime")
+    import_or_skip("onnxruntime")
 
     runs = run_device_on_processor("cuda:1")
 
@@ -117,6 +119,7 @@ def test_all_parts_of_sam2_run_on_the_device(all_devices: None, caplog: pytest.L
 
 
 def test_the_backend_and_the_device_of_a_batch_reach_the_flow(color_network: None) -> None:
+    import_or_skip("onnxruntime")
     runtimes = use_graph("raft_small", lambda inputs: [])
     BatchWorker(BatchOptions(flow="raft", backend="onnx", device="cpu", tracking=0, detail=0, edges="map")).load()
     assert [(runtime.backend, runtime.device) for runtime in runtimes] == [("onnx", "cpu")]
@@ -130,7 +133,7 @@ def test_full_precision_is_float32_with_amx_too(precision: str, expected: str, w
 
 
 def test_onnx_runtime_gets_what_cuda_and_coreml_need() -> None:
-    pytest.importorskip("onnxruntime")
+    import_or_skip("onnxruntime")
     from isomer.runtime.backends import onnx_core
 
     calls = []
@@ -171,7 +174,7 @@ def test_a_device_that_does_not_start_gives_the_result_of_the_processor(
 def test_a_failure_of_cuda_is_named_and_leaves_standard_output_empty(
     step: str, cause: str, capsys: pytest.CaptureFixture[str], caplog: pytest.LogCaptureFixture
 ) -> None:
-    pytest.importorskip("onnxruntime", minversion="1.23")
+    import_or_skip("onnxruntime", minversion="1.23")
     from isomer.runtime.backends import onnx_core
 
     def load() -> Callable[..., Any]:
@@ -237,7 +240,7 @@ def test_after_a_failed_self_test_the_processor_takes_its_usual_precision() -> N
 @pytest.mark.heavy
 def test_float_in_onnx_runtime_is_that_of_openvino() -> None:
     """A GPU runs the graph in this way, and the self-test compares it with OpenVINO."""
-    pytest.importorskip("onnxruntime")
+    import_or_skip("onnxruntime")
     inputs = {"image": IMAGES[:, :56, :56].copy()}
     first, second = (load_network("dinov2", Runtime(name, "cpu", "float"))(inputs)[0] for name in ("onnx", "openvino"))
     assert np.abs(first - second).mean() < 1e-3 * np.abs(second).mean()
@@ -246,7 +249,7 @@ def test_float_in_onnx_runtime_is_that_of_openvino() -> None:
 @pytest.mark.filterwarnings("ignore:Duplicate provider")
 @pytest.mark.parametrize("device", ["directml", "cuda"])
 def test_threads_take_turns_where_a_library_needs_it(device: str) -> None:
-    pytest.importorskip("onnxruntime")
+    import_or_skip("onnxruntime")
     from isomer.runtime.backends import onnx_core
 
     is_busy, collisions, output = Lock(), [], sys.stdout
@@ -281,7 +284,7 @@ def test_the_norm_of_a_graph_does_not_overflow_in_float16() -> None:
 @pytest.mark.parametrize("device", ["cuda", "coreml", "directml"])
 def test_a_device_compiles_each_shape_once(device: str, monkeypatch: Patch, tmp_path: Path) -> None:
     """The stand-in for the device is the processor."""
-    pytest.importorskip("onnxruntime")
+    import_or_skip("onnxruntime")
     from isomer.runtime.backends import onnx_core
 
     monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path))

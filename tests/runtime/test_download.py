@@ -14,6 +14,7 @@ import numpy as np
 import pytest
 from huggingface_hub import close_session, constants
 from onnx import TensorProto, helper
+from optional_packages import needs_onnxruntime
 from safetensors.numpy import save
 from stand_ins.clocks import skip_pauses
 from stand_ins.web import (
@@ -304,7 +305,7 @@ def test_a_folder_of_the_user_is_checked_and_replaces_the_hub(hub, tmp_path, mon
     assert not hub.starts
 
 
-@pytest.mark.parametrize("backend", ["openvino", "onnx"])
+@pytest.mark.parametrize("backend", ["openvino", pytest.param("onnx", marks=needs_onnxruntime)])
 def test_a_graph_computes_with_the_downloaded_tensors(backend, tmp_path):
     x, y = (helper.make_tensor_value_info(name, TensorProto.FLOAT, [1, n]) for name, n in {"x": 3, "y": 20_000}.items())
     graph = helper.make_graph([helper.make_node("MatMul", ["x", "matrix"], ["y"])], "tiny", [x], [y])

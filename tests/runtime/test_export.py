@@ -7,6 +7,7 @@ from pathlib import Path
 import numpy as np
 import pytest
 import torch
+from optional_packages import import_or_skip, needs_onnxruntime
 from stand_ins.packages import break_openvino_export, uninstall
 from stand_ins.work import record_exports
 
@@ -45,7 +46,7 @@ def test_openvino_matches_pytorch_for_any_batch_and_size(network: Isomer, tmp_pa
 @pytest.mark.slow
 def test_command_exports_onnx(weights: Path, tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     onnx = pytest.importorskip("onnx")
-    onnxruntime = pytest.importorskip("onnxruntime")
+    onnxruntime = import_or_skip("onnxruntime")
     pytest.importorskip("onnxscript")
     assert main(["export", str(weights), "-o", str(tmp_path / "net.onnx"), "--format", "onnx"]) == 0
     assert "differ from PyTorch's by at most" in capsys.readouterr().out
@@ -58,7 +59,10 @@ def test_command_exports_onnx(weights: Path, tmp_path: Path, capsys: pytest.Capt
     assert [port.name for port in session.get_outputs()] == ["probabilities"]
 
 
-@pytest.mark.parametrize(("file", "name"), [("a.onnx", "onnx"), ("a.xml", "openvino"), ("a.pt2", "torch")])
+@pytest.mark.parametrize(
+    ("file", "name"),
+    [pytest.param("a.onnx", "onnx", marks=needs_onnxruntime), ("a.xml", "openvino"), ("a.pt2", "torch")],
+)
 def test_command_exports_a_named_model_in_each_format(file: str, name: str) -> None:
     calls = record_exports()
     assert main(["export", "isomer_dinov2", "-o", file, *["--format", name] * (name != "onnx")]) == 0
@@ -104,7 +108,7 @@ def test_graph_and_weights_appear_together_or_not_at_all(blocked: str, tmp_path:
 
 def test_error_names_the_missing_package(network: Isomer, tmp_path: Path) -> None:
     uninstall("openvino")
-    with pytest.raises(InputError, match=r'needs openvino; run: .*pip install ".+\[export\]"'):
+    with pytest.raises(InputError, match=r'needs openvino; run: .*pip install ".+\[openvino\]"'):
         export_network(network, tmp_path / "net.xml", "openvino")
 
 

@@ -2,6 +2,7 @@
 
 import numpy as np
 import pytest
+from optional_packages import import_or_skip
 from stand_ins import temporarily
 from stand_ins.devices import bundle_only, pretend_arm
 from stand_ins.machines import pretend_architecture
@@ -51,7 +52,7 @@ class Machine:
 
 @pytest.fixture
 def arm(monkeypatch, tmp_path, load_each_time):
-    pytest.importorskip("onnxruntime")
+    import_or_skip("onnxruntime")
     monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path))
     return Machine()
 
@@ -129,7 +130,7 @@ def test_the_doctor_notices_a_way_that_has_become_wrong(arm):
 
 
 def test_open_shapes_give_way_to_fixed_ones_before_another_backend():
-    pytest.importorskip("onnxruntime")
+    import_or_skip("onnxruntime")
     assert list_ways(BundledGraph("sam2", "decoder"), Runtime()) == [
         [Way("openvino", "cpu", "float32", has_open_shapes=True)],
         [Way("openvino", "cpu", "float32")],

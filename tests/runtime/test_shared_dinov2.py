@@ -2,6 +2,7 @@
 
 import numpy as np
 import pytest
+from optional_packages import needs_onnxruntime
 
 from isomer.masks import iou
 from isomer.media.images.resize import resize_image
@@ -10,7 +11,7 @@ from isomer.runtime import create_backend
 
 
 @pytest.mark.heavy
-@pytest.mark.parametrize("name", ["openvino", "onnx"])
+@pytest.mark.parametrize("name", ["openvino", pytest.param("onnx", marks=needs_onnxruntime)])
 def test_both_graphs_together_give_the_maps_of_pytorch(scene, name):
     frames = np.stack([resize_image(scene.render(index)[0], (224, 128)) for index in (0, 5)])
     flows = np.full_like(frames, 255)

@@ -13,6 +13,7 @@ import cv2
 import numpy as np
 import pytest
 from numpy.typing import NDArray
+from optional_packages import import_or_skip
 from PIL import Image, ImageFont
 from serving import (
     JobQueue,
@@ -422,6 +423,7 @@ def test_a_point_chooses_the_subject_of_a_job(client: TestClient, tmp_path: Path
 
 
 def test_a_single_cutout_runs_on_the_device_of_the_server(client: TestClient, job: dict) -> None:
+    import_or_skip("onnxruntime")
     runtimes = record_edge_runtimes()
     folder = client.folder / job["id"]
     frame_tasks.render_frame(folder, Limits(), 0, VideoOptions(formats=["cutouts"], backend="onnx", device="cpu"))

@@ -3,6 +3,7 @@
 import cv2
 import numpy as np
 import pytest
+from optional_packages import needs_onnxruntime
 
 from isomer import Segmenter
 from isomer.datasets.synthetic.car_scene import draw_scene
@@ -32,7 +33,10 @@ def refiner():
     return DetailRefiner(224)
 
 
-@pytest.mark.parametrize(("precision", "backend"), [("int8", "auto"), ("float", "openvino"), ("float", "onnx")])
+@pytest.mark.parametrize(
+    ("precision", "backend"),
+    [("int8", "auto"), ("float", "openvino"), pytest.param("float", "onnx", marks=needs_onnxruntime)],
+)
 def test_limbs_of_each_object_return(precision, backend):
     image, mask, rough = draw_figures(100, 500)
     refined = DetailRefiner(224, Runtime(backend, precision=precision))(image, rough)

@@ -4,6 +4,7 @@ from pathlib import Path
 
 import numpy as np
 import pytest
+from optional_packages import import_or_skip
 
 from isomer.media import open_frames
 from isomer.objects.filling.detail import DetailRefiner
@@ -43,7 +44,7 @@ def run_detail(runtime: Runtime) -> list[np.ndarray]:
 )
 def test_integers_agree_with_floating_point(run, backend: str) -> None:
     pytest.importorskip("openvino")
-    pytest.importorskip({"onnx": "onnxruntime"}.get(backend, backend))
+    import_or_skip({"onnx": "onnxruntime"}.get(backend, backend))
     expected, actual = run(Runtime("openvino", precision="float")), run(Runtime(backend, precision="int8"))
     for first, second in zip(expected, actual, strict=True):
         assert np.corrcoef(first.ravel(), second.ravel())[0, 1] > 0.98

@@ -6,6 +6,7 @@ from pathlib import Path
 
 import numpy as np
 import pytest
+from optional_packages import import_or_skip
 from stand_ins.networks import round_dinov2_input_like_opencv
 from stand_ins.packages import uninstall
 
@@ -32,7 +33,7 @@ def test_onnx_file_and_checkpoint_match(model: str) -> None:
     options = {"size": 192, "key_interval": 1, "edges": "map", "precision": "float", "detail": 0, "tracking": 0}
     expected = [r.probability for r in Segmenter(model, backend="torch", device="cpu", **options)(frames)]
     for backend in ("openvino", "onnx"):
-        pytest.importorskip({"openvino": "openvino", "onnx": "onnxruntime"}[backend])
+        import_or_skip({"openvino": "openvino", "onnx": "onnxruntime"}[backend])
         actual = [r.probability for r in Segmenter(model, backend=backend, **options)(frames)]
         assert np.abs(np.subtract(actual, expected)).max() < 1e-3
     assert all((probability > 0.5).any() for probability in expected)

@@ -6,6 +6,7 @@ import cv2
 import numpy as np
 import pytest
 from drawn_objects import BOXES, HEIGHT, WIDTH, render_boxes
+from optional_packages import needs_onnxruntime
 
 from isomer.masks import iou
 from isomer.runtime import Runtime
@@ -14,7 +15,7 @@ from isomer.runtime.networks.sam2 import MASK_SIDE, SIDE, PointKind, Sam2, load_
 FRAMES = list(render_boxes(BOXES, 20))
 
 
-@pytest.mark.parametrize("runtime", ["openvino", pytest.param("onnx", marks=pytest.mark.heavy)])
+@pytest.mark.parametrize("runtime", ["openvino", pytest.param("onnx", marks=[pytest.mark.heavy, needs_onnxruntime])])
 def test_the_object_of_one_frame_is_found_in_another(runtime):
     sam = Sam2(Runtime(runtime))
     (first, labels), (last, truth) = FRAMES[0], FRAMES[-1]
