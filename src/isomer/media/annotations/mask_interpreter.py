@@ -96,7 +96,9 @@ class MaskInterpreter:
         if not image.is_gray and self._colors:
             return self._colors.to_labels(image.rgb)
         levels = image.levels if image.is_gray else find_brightness(image.levels)
-        return _to_probability(levels) if image.is_lossy else self._gray_to_objects(levels)
+        if image.is_lossy or (self._begins_binary and _is_binary(levels)):
+            return _to_probability(levels)
+        return self._gray_to_objects(levels)
 
     def states_ids(self, image: MaskImage) -> bool:
         """Tell whether the labels of an image are IDs that it states, and not merely numbers for its colors."""
@@ -200,6 +202,11 @@ class MaskInterpreter:
         return find_transparency(self._read_images, self._path)
 
     @cached_property
+    def _begins_binary(self) -> bool:
+        """Whether the first gray image with an object is black and white. Most sequences then need no second pass."""
+        return next((_is_binary(levels) for levels in self._read_grays() if levels.any()), True)
+
+    @cached_property
     def _grays(self) -> GrayValues:
         return find_gray_values(self._read_grays)
 
@@ -283,6 +290,10 @@ def _are_rims(sequence: Iterable[NDArray[Any]], value: int) -> bool:
         near_count += int((distances[has_value] <= max(_RIM * math.hypot(*levels.shape), _MIN_RIM)).sum())
         count += int(has_value.sum())
     return near_count > count / 2
+
+
+def _is_binary(levels: NDArray[Any]) -> bool:
+    return not cv2.countNonZero(cv2.inRange(levels, 1, find_white(levels) - 1))
 
 
 def _to_probability(levels: NDArray[Any]) -> NDArray[np.float32]:
