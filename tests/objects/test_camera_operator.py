@@ -62,6 +62,24 @@ def test_it_keeps_a_head_that_is_far_from_the_middle_of_its_body():
     assert left <= 260 - 22 < 260 + 22 <= left + VIEW
 
 
+def test_it_prefers_a_small_object_to_legs_without_a_head():
+    mask = np.zeros((HEIGHT, WIDTH), np.uint8)
+    mask[:140, 40:90] = 1
+    cv2.circle(mask, (230, 120), 20, 1, -1)
+    [left] = set(plan([mask > 0] * 10))
+    assert left <= 210 < 250 <= left + VIEW
+
+
+def test_it_keeps_a_head_on_a_neck_below_a_wing():
+    mask = np.zeros((HEIGHT, WIDTH), np.uint8)
+    cv2.ellipse(mask, (190, 110), (60, 22), 0, 0, 360, 1, -1)
+    cv2.line(mask, (170, 110), (170, 40), 1, 24)
+    cv2.line(mask, (110, 100), (150, 110), 1, 6)
+    cv2.circle(mask, (110, 100), 14, 1, -1)
+    [left] = set(plan([mask > 0] * 10))
+    assert left <= 110 - 14
+
+
 def test_it_stays_with_one_of_two_who_do_not_fit():
     masks = [draw_person(100, scale=1.5 + 0.1 * np.sin(n / 15)) | draw_person(200, scale=1.5) for n in range(200)]
     [left] = set(plan(masks))

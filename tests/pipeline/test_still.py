@@ -161,3 +161,8 @@ def test_a_frame_of_an_hdr_video_keeps_its_bits_in_a_format_that_has_them():
     whole = list(open_frames("hdr.mkv", deep=True))[1].load_image16().image[..., ::-1]
     assert any(np.array_equal(load("still.png"), whole[:, left : left + 192]) for left in range(0, 129, 2))
     assert b"cICP\x09\x12" in Path("still.png").read_bytes()
+
+
+def test_a_time_means_the_frame_that_is_held_until_a_cut():
+    segment_video("clip", "still.png", frame="5.9s", background="original", **OPTIONS | {"fps": 1})
+    assert np.array_equal(load("still.png"), load("clip/00005.png"))

@@ -10,7 +10,7 @@ import cv2
 import numpy as np
 from numpy.typing import NDArray
 
-from isomer.masks import Mask, find_window, label_mask
+from isomer.masks import Mask, label_mask
 
 MAX_ACCELERATION = 3.0
 """Limit of the viewport's acceleration, in its own lengths per second squared."""
@@ -20,7 +20,7 @@ _MAX_STEP = 0.25  # seconds between two points of a path
 _SAMPLES = 3  # frames that are rated for each point
 _CELLS = 48  # along the viewport
 _MARGIN = 4  # cells at each end of the viewport, in which a part counts as more and more cut off
-_THICK = 0.35  # thickness from which a part may be a head and not a limb, as a fraction of its region's
+_THICK = 0.4  # thickness from which a part may be a head and not a limb, as a fraction of its region's
 _HEAD_HEIGHT = 0.8  # of what is kept as the head, in radii of the largest circle in its region
 _MIN_AREA = 0.1  # of a region whose head counts, as a fraction of the largest one
 # Costs per second: of a lost head, of a lost body, of an object one length off center, of moving, of an acceleration
@@ -80,20 +80,29 @@ def _rate_positions(mask: Mask, axis: int) -> _Profile:
 
 
 def _find_heads(mask: Mask) -> Iterator[tuple[Mask, float]]:
-    """Yield the parts that matter most, with their weights: each top of a region, with and without its limbs."""
+    """Yield the parts of a mask that may be heads, with their weights: the tops of the thick parts of each region."""
+    for region in _split(mask):
+        radius = cv2.distanceTransform(np.pad(region, 1).view(np.uint8), cv2.DIST_L2, cv2.DIST_MASK_5).max()
+        disc = cv2.getStructuringElement(cv2.MORPH_ELLIPSE, (2 * int(_THICK * radius) + 1,) * 2)
+        thick = cv2.morphologyEx(region.view(np.uint8), cv2.MORPH_OPEN, disc) > 0
+        rows, size = np.indices(mask.shape)[0], np.sqrt(region.sum())
+        middle = np.median(rows[thick])
+        if region[0].sum() > 1.5 * radius > 1.5 * region[-1].sum():  # legs, whose head is above the picture
+            yield thick & (rows >= middle), 0.15 * size
+            continue
+        yield thick, 0.2 * size
+        # A neck may hold a head lower than a wing or a back, and a small head may be as thin as a limb.
+        for part, weight in [*((part, 1.0) for part in _split(thick, 0)), (region, 0.3)]:
+            if (top := rows[part].min()) <= middle:
+                band = part & (rows <= top + _HEAD_HEIGHT * radius)
+                yield from ((head, weight * size * head.sum() / band.sum()) for head in _split(band))
+
+
+def _split(mask: Mask, min_fraction: float = _MIN_AREA) -> list[Mask]:
+    """Return the regions of a mask that have at least a fraction of the area of the largest."""
     _, labels = label_mask(mask)
     areas = np.bincount(labels[mask])
-    for label in np.flatnonzero(areas >= _MIN_AREA * areas.max()):
-        region = labels == label
-        depth = cv2.distanceTransform(np.pad(region, 1).view(np.uint8), cv2.DIST_L2, cv2.DIST_MASK_5)[1:-1, 1:-1]
-        disc = cv2.getStructuringElement(cv2.MORPH_ELLIPSE, (2 * int(_THICK * depth.max()) + 1,) * 2)
-        thick = cv2.morphologyEx(region.view(np.uint8), cv2.MORPH_OPEN, disc) > 0
-        for part, weight in (thick, 1.0), (region, 0.3):
-            top = part.copy()
-            top[find_window(part)[0].start + 1 + int(_HEAD_HEIGHT * depth.max()) :] = False
-            count, tops = label_mask(top)
-            for head in (tops == number for number in range(1, count)):
-                yield head, weight * areas[label] * head.sum() / top.sum()
+    return [labels == label for label in np.flatnonzero(areas > min_fraction * areas.max())]
 
 
 def _measure_inside(mask: Mask, axis: int) -> _Profile:

@@ -37,12 +37,12 @@ def open_selection(
     stream: Stream | None,
     at: Location | None,
     correct: Correct | None = None,
-    needed: Iterable[Frame] | None = None,
+    shorten: Callable[[], Iterable[Frame]] | None = None,
 ) -> Iterator[Selection]:
     """Segment a video, or only its beginning if that fills a messenger's sticker; see `segment_frames`.
 
-    The points of `keep` and `drop` are read in the results as `correct` leaves them. If only some frames are `needed`,
-    only those are segmented, unless an earlier run has stored the results of all.
+    The points of `keep` and `drop` are read in the results as `correct` leaves them. `shorten` returns the frames
+    to segment if no earlier run has stored the results of all.
     """
     if at:
         options, stream = with_tracker(options), stream if stream and stream.tracks else None
@@ -59,7 +59,7 @@ def open_selection(
                     yield beginning
                     return
     with Results(threshold=options.threshold) as results:
-        yield _select(frames, results, options, stream, at, correct, needed)
+        yield _select(frames, results, options, stream, at, correct, shorten)
 
 
 def _select(
@@ -69,15 +69,15 @@ def _select(
     stream: Stream | None,
     at: Location | None,
     correct: Correct | None,
-    needed: Iterable[Frame] | None = None,
+    shorten: Callable[[], Iterable[Frame]] | None = None,
 ) -> Selection:
     point = locate_point(frames, at) if at else None
     has_objects = bool(at or correct) or options.needs_ids
     with Store(frames, results, options, stream, has_objects=has_objects, only_selected=not at, point=point) as store:
-        if store.is_finished or needed is None:
+        if store.is_finished or not shorten:
             store.fill()
-    if needed is not None and not store.is_finished:
-        return _select(needed, results, options, stream, at, correct)
+    if shorten and not store.is_finished:
+        return _select(shorten(), results, options, stream, at, correct)
     if at and point:
         options = select_chosen(results, options, at, point)
     if correct:

@@ -1,6 +1,6 @@
 """One frame of a video: which it is, and which others are needed to segment it and to draw it as the video has it."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from contextlib import closing
 from itertools import islice
 from typing import Any
@@ -25,15 +25,18 @@ from isomer.pipeline.results import Results
 _CONTEXT = 12  # frames before and after a single one that are segmented with it, because motion tells the object
 
 
-def locate_frame(frames: FrameSource, text: str | int, option: str = "frame") -> int:
-    """Return the index of the frame that is shown at a time, or at that of a point; else raise an ArgumentError."""
+def locate_frame(frames: FrameSource, text: str | int, option: str = "frame", times: Sequence[FrameTime] = ()) -> int:
+    """Return the index of the frame that is shown at a time, or at that of a point; else raise an ArgumentError.
+
+    With the `times` of the frames, none has to be decoded.
+    """
     try:
         time = parse_time(resolve_timecode(str(text), frames).rpartition("@")[2])
-        near = seek_frames(frames, int(time.value)) if time.is_index else seek_frames(frames, time=time.value)
-        if not (times := [FrameTime(frame.index, frame.time) for frame in islice(near, 2)]):
+        if not times:
+            near = seek_frames(frames, int(time.value)) if time.is_index else seek_frames(frames, time=time.value)
+            times = [FrameTime(frame.index, frame.time) for frame in (*islice(frames, 1), *islice(near, 2))]
+        if len(times) < 2:
             raise ValueError("after the last frame; choose an earlier one")
-        first = next(iter(frames))
-        times.insert(0, FrameTime(first.index, first.time))
         return times[position_of(times, time)].index
     except ValueError as error:
         raise ArgumentError(option, text, str(error)) from None
@@ -79,9 +82,6 @@ def read_still(
             picture = None if options.hiding else results.pictures[nearest]
             yield SegmentedFrame.from_frame(frame, alpha, alpha=alpha).replace(starts_shot=True, picture=picture)
     with closing(read(results, options, positions=positions)) as segmented:
-        for frame in segmented:
-            yield (
-                frame.replace(starts_shot=False)
-                if options.blend and frame.index > shot_start and not options.is_sticker
-                else frame
-            )
+        if options.blend and positions.start > shot.start:
+            yield next(segmented).replace(starts_shot=False)
+        yield from segmented

@@ -34,8 +34,8 @@ def segment_to_outputs(
     """Segment a video and write its outputs; see `feed_frames` and `open_selection`."""
     if correct or options.aspect is not None or options.frame is not None:
         try_outputs(outputs, frames, RenderOptions.from_options(options, frames))
-        needed = None if options.frame is None else select_context(frames, options, at)
-        with open_selection(frames, options, stream, at, correct, needed) as selection:
+        shorten = None if options.frame is None else partial(select_context, frames, options, at)
+        with open_selection(frames, options, stream, at, correct, shorten) as selection:
             return write_results(*selection, outputs, frames)
     write = partial(write_outputs, frames, outputs=outputs, options=options)
     if at or is_input_pipe(frames.path) or any(is_output_pipe(path) for _, path in outputs):  # which take nothing back
@@ -58,7 +58,9 @@ def write_results(
     """
     if options.aspect is None and options.frame is None:
         return write_outputs(source, read(frames, results, options, positions=positions), outputs, options)
-    index = None if options.frame is None else locate_frame(source, options.frame)
+    times = [results.frame_times[position] for position in positions or range(len(results))]
+    is_complete = frames is source or positions is not None
+    index = None if options.frame is None else locate_frame(source, options.frame, times=times if is_complete else ())
     with add_search(frames, results, options) as results:
         render_options = RenderOptions.from_options(fix_title(source, results, options), source)
         if index is None:

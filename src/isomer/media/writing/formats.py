@@ -368,8 +368,9 @@ class OutputWriter:
     @property
     def frames_to_check(self) -> list[int] | None:
         """Indices of the frames in which a hidden object may show; None if this output hides none."""
-        only_index = self._writer.only_index
-        return self._cover and [index for index in self._cover.frames_to_check if only_index in (None, index)]
+        if self._cover is None:
+            return None
+        return [index for index in self._cover.frames_to_check if self._writer.only_index in (None, index)]
 
     def flush(self) -> None:
         """Write the frames that wait for later ones; `open_outputs` does so in the end."""

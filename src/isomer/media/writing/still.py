@@ -49,6 +49,8 @@ def write_only(output: OutputFormat, index: int) -> OutputFormat:
 class _StillWriter(FrameWriter):
     """Writes one frame with square pixels. It renders earlier ones too, because they set the color of a title."""
 
+    only_index: int
+
     def __init__(
         self, *arguments: Any, kind: str, has_16_bits: bool, index: int = 0, is_premultiplied: bool = False
     ) -> None:
