@@ -94,7 +94,7 @@ class Stream:
             # Without the tracker, the regions of the maps get their IDs along the flow.
             task = task._replace(has_objects=True, has_flow=not is_tracked)
         maps = self.draw_maps(frames, task)
-        return self.add_edges(maps, object_threshold, task.is_live)
+        return self.add_edges(maps, object_threshold, task)
 
     def draw_maps(self, frames: Frames, task: MapTask = MapTask()) -> Generator[FrameMaps]:
         """Yield the probability maps of a video, as results store them. Closing this ends its threads."""
@@ -220,19 +220,19 @@ class Stream:
         self,
         maps: Generator[FrameMaps],
         object_threshold: float | None = None,
-        is_live: bool = False,
+        task: MapTask = MapTask(),
         stored_edges: StoredEdges | None = None,
     ) -> Generator[SegmentedFrame]:
         """Yield the frames of `draw_maps` with alpha at full size, and with labels unless the threshold is None."""
-        is_tracked = self.tracks and not is_live
+        is_tracked = self.tracks and not task.is_live
 
         # A small network estimates alpha in tiles along the outline, unless an earlier run has stored it.
-        refine_edges = self._networks.edges.start_video(is_tracked)
+        refine_edges = self._networks.edges.start_video(is_tracked, is_generous=task.is_for_hiding)
         if stored_edges:
             refine_edges = stored_edges.wrap(refine_edges)
         refined = map(partial(_refine_frame, refine_edges, object_threshold), maps)
 
-        ahead = 0 if is_live else min(self._options.ahead, 1)  # frames with alpha are large
+        ahead = 0 if task.is_live else min(self._options.ahead, 1)  # frames with alpha are large
         with closing(maps), closing(prefetch(refined, ahead)) as frames_with_flow:
             if object_threshold is not None and not is_tracked:
                 yield from track_stream(frames_with_flow, object_threshold)

@@ -25,6 +25,7 @@ from isomer.objects.cropping import find_part, place_in_frame
 from isomer.pipeline.edges.edge_memory import CarriedTiles, EdgeMemory, Tile
 from isomer.pipeline.edges.edge_pixels import Grid, enlarge
 from isomer.pipeline.edges.haze import clear_haze
+from isomer.pipeline.edges.specks import cut_streaks, remove_specks
 from isomer.runtime import Runtime
 from isomer.runtime.machine import usable_cores
 from isomer.runtime.network import Inputs, NetworkFunction, load_network
@@ -69,10 +70,15 @@ class EdgeRefiner:
 
     def __call__(self, frame: Frame, values: Image, hair: Image | None = None) -> SegmentedFrame:
         """Return the segmented frame for a probability map times 255, uint8 [h, w] of any size, and that of hair."""
-        return self._refine(frame, values, hair, EdgeMemory())
+        return self._refine(frame, values, hair, EdgeMemory(), is_generous=False)
 
-    def start_video(self, is_tracked: bool = True) -> RefineEdges:
-        """Return a refiner for the frames of one video, in order; each knows the one before, except at an anchor."""
+    def start_video(self, is_tracked: bool = True, is_generous: bool = False) -> RefineEdges:
+        """Return a refiner for the frames of one video, in order; each knows the one before, except at an anchor.
+
+        Args:
+            is_tracked: Whether the maps are the tracker's.
+            is_generous: Whether to keep streaks and specks, because nothing may be lost: in hiding and in corrections.
+        """
         positions, memory = count(), EdgeMemory(is_tracked)
         picture: Window | None = None
 
@@ -81,12 +87,14 @@ class EdgeRefiner:
             if next(positions) % ANCHOR_INTERVAL == 0 or frame.picture != picture:
                 memory.clear()
             picture = frame.picture
-            return self._refine(frame, values, hair, memory)
+            return self._refine(frame, values, hair, memory, is_generous)
 
         return refine
 
     @timed("edges")
-    def _refine(self, frame: Frame, values: Image, hair: Image | None, memory: EdgeMemory) -> SegmentedFrame:
+    def _refine(
+        self, frame: Frame, values: Image, hair: Image | None, memory: EdgeMemory, is_generous: bool
+    ) -> SegmentedFrame:
         width, height = frame.size
         if self.edges == "map":
             if frame.picture:  # a correction may have reached into the bars
@@ -94,11 +102,11 @@ class EdgeRefiner:
             with timed("upsample"):
                 return SegmentedFrame.from_frame(frame, resize_map(probability_from_uint8(values), height, width))
         if (window := find_part(frame.picture, self._window)) is None:
-            alpha, is_far = self._estimate(frame.decoded, values, hair, memory)
+            alpha, is_far = self._estimate(frame.decoded, values, hair, memory, is_generous)
         else:
             part, hair = _cut_out(values, frame, window), None if hair is None else _cut_out(hair, frame, window)
             alpha, is_far = np.zeros((height, width), np.uint8), np.ones((height, width), np.uint8)
-            alpha[window], is_far_in_part = self._estimate(frame.decoded.crop(window), part, hair, memory)
+            alpha[window], is_far_in_part = self._estimate(frame.decoded.crop(window), part, hair, memory, is_generous)
             is_far[window] = cv2.resize(is_far_in_part, part.shape[::-1], interpolation=cv2.INTER_NEAREST)
         soft = SoftAlpha(alpha) if self.edges == "matte" else None
         return SegmentedFrame.from_frame(frame, Matte(alpha, values, is_far), alpha=soft)
@@ -114,7 +122,7 @@ class EdgeRefiner:
         return (_load_once if self._keeps_network else _load)(self._runtime)
 
     def _estimate(
-        self, image: DecodedImage, values: Image, hair: Image | None, memory: EdgeMemory
+        self, image: DecodedImage, values: Image, hair: Image | None, memory: EdgeMemory, is_generous: bool
     ) -> tuple[Image, Image]:
         """Return alpha times 255, and `Matte.is_far`."""
         cell, is_matte = _choose_cell(image, _GRID), self.edges == "matte"
@@ -126,16 +134,19 @@ class EdgeRefiner:
         hair = np.full((1, 1), UNKNOWN_HAIR, np.uint8) if hair is None else hair
         size = image.size[0] // cell, image.size[1] // cell
         hair = np.asarray(cv2.resize(cv2.convertScaleAbs(hair, alpha=_HAIR_GAIN), size), np.uint8)
-        grid = self._run(image, values, np.asarray(cv2.convertScaleAbs(hair, alpha=share), np.uint8), cell, memory)
+        first_hair = np.asarray(cv2.convertScaleAbs(hair, alpha=share), np.uint8)
+        grid = self._run(image, values, first_hair, cell, memory, is_generous)
         alpha = enlarge(grid, image)
         if finer < cell and not is_matte:
             hair = hair * _find_loose(grid.alpha)
         if finer < cell and (cells := _find_finer_part(find_outline(grid.alpha > 0.5) & (hair >= min_hair))):
             rows, columns = (slice(side.start * cell, side.stop * cell) for side in cells)
             part, first = image.crop((rows, columns)), alpha[rows, columns]
-            second = self._run(part, first, hair[cells], finer, memory, min_hair)
+            second = self._run(part, first, hair[cells], finer, memory, is_generous, min_hair)
             is_near = cv2.resize(1 - second.is_far, part.size, interpolation=cv2.INTER_NEAREST)
             cv2.copyTo(enlarge(second, part), is_near, first)
+        if not is_generous:
+            remove_specks(alpha, values, cell)
         return alpha if is_matte else _keep_drawn_outlines(alpha, values, cell), grid.is_far
 
     def _run(
@@ -145,6 +156,7 @@ class EdgeRefiner:
         hair: Image,
         cell: int,
         memory: EdgeMemory,
+        is_generous: bool,
         min_hair: int | None = None,
     ) -> Grid:
         """Run the network on a grid; the outline of the map is where it passes 127.5.
@@ -180,6 +192,8 @@ class EdgeRefiner:
         if windows:
             box, min_weight = join_windows(windows), _MIN_FINE_WEIGHT if is_finer else _MIN_WEIGHT
             alpha[box], slope[box], is_far[box] = _join_tiles(windows, outputs, box, alpha[box], min_weight)
+            if not is_generous:
+                cut_streaks(alpha[box], slope[box], padded[box], hair[box])
             if self.edges != "matte" and not is_finer:
                 clear_haze(alpha[box], slope[box], inputs[box], math.hypot(rows, columns))
         if not is_finer:

@@ -96,7 +96,7 @@ class PatchedEdges:
             return np.maximum(alpha, _enlarge(np.minimum(added, after), alpha.shape))
         refine = self._refiners.pop((number, position), None)
         if refine is None or position % ANCHOR_INTERVAL == 0:
-            refine = self._refiner.start_video(self._results.is_tracked)
+            refine = self._refiner.start_video(self._results.is_tracked, is_generous=True)
         self._refiners[number, position + 1] = refine
         refined = refine(frame, after, self._results.read_hair(position)).alpha_values()
         is_whole = any(target["is_whole"] for target in self._results.steps[number].targets or ())

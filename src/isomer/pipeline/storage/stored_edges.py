@@ -49,7 +49,8 @@ class StoredEdges(ExitStack):
     def __init__(self, results: Results, options: VideoOptions, maps: MapSequence | None = None) -> None:
         super().__init__()
         self._results, self._maps, self._kind = results, maps, options.edges
-        self._settings = ascii((options.edges, options.window, Runtime.from_options(options))).encode()
+        settings = options.edges, options.window, options.hiding is not None, Runtime.from_options(options)
+        self._settings = ascii(settings).encode()
         self._room = _MAX_BYTES
 
     def wrap(self, refine: RefineEdges, first: int = 0) -> RefineEdges:
