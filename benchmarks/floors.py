@@ -2,7 +2,8 @@
 
     python benchmarks/floors.py DATA [--qualities NAME ...] [--sets NAME ...] [--against COMMAND] [--outputs FOLDER]
 
-DATA has the folders `whole`, `everyday`, `davis-dev`, `video/davis-train`, `alpha`, `fresh`, `large` and `clips`.
+DATA has the folders `whole`, `everyday`, `davis-dev`, `video/davis-train`, `alpha`, `fresh`, `hard`, `large`
+and `clips`.
 A score holds if it is worse than its floor by at most 0.5, or by 3 in *flawed* and *held*. The harm of corrections,
 the number of unsteady videos and the lag of `best` have no tolerance.
 With `--against`, the command of an installation of version 0.7.0, the limits on processor time are checked too, as the
@@ -55,6 +56,7 @@ FLOORS = {
         "davis-train": {"J&F": 89.0},
         "alpha": {"edge": 9.5, "flicker": 10.2},
         "fresh": {"fringe": 30},
+        "hard": {"specks": 6},
         "points": {
             "wrong on held": _WRONG_POINTS["held"],
             "wrong on touching": _WRONG_POINTS["touching"],
@@ -182,6 +184,15 @@ def score_fresh(folder: Path, options: list[str], outputs: Path) -> dict[str, fl
     return {"fringe": fmean(scores) if scores else math.nan}
 
 
+def score_specks(folder: Path, options: list[str], outputs: Path) -> dict[str, float]:
+    """Return the mean percentage of frames with a speck."""
+    scores = []
+    for video in sorted(folder.glob("*.mp4")):
+        whole.segment(video, outputs / video.stem, options)
+        scores.append(whole.measure_specks(video, outputs / video.stem))
+    return {"specks": fmean(scores) if scores else math.nan}
+
+
 def score_points(data: Path, options: list[str], outputs: Path) -> dict[str, float]:
     """Return the wrong points of `points.py` in the half for reporting; it shares the mattes of `whole` and `fresh`."""
     labelled = points.read_points(data, ["reporting"])
@@ -212,6 +223,7 @@ SETS: dict[str, Callable[[Path, list[str], Path], dict[str, float]]] = {
     "steady": score_steady,
     "reuse": score_reuse,
     "fresh": score_fresh,
+    "hard": score_specks,
     "points": score_points,
     "clicks": partial(score_corrections, paints=False),
     "painting": partial(score_corrections, paints=True),

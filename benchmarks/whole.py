@@ -45,6 +45,10 @@ Mask = NDArray[np.bool_]
 
 _FLAW, _POP = 0.015, 0.01  # diameter of the disk that a flaw and a pop hold, as a fraction of the diagonal
 _HAZE = 0.02  # the same for a half-transparent patch
+_VISIBLE = 51  # alpha times 255 from which on a pixel belongs to a region, in the measure of specks
+_MIN_SPECK = 12 / (1280**2 + 720**2)  # area of a speck, as a fraction of the diagonal squared
+_MAX_SPECK = 0.003  # and as a fraction of the area of all regions
+_SPECK_DISTANCE = 0.004  # from the larger regions, as a fraction of the diagonal
 _SHARP = 2  # pixels from the outline within which alpha may be soft without being fringe
 _FRINGE_STEP = 4  # frames from one that is scored for fringe to the next
 _MIN_OUTLINE = 100  # pixels of outline that fringe is divided by at least
@@ -214,6 +218,26 @@ def measure_fringe(video: Path, mattes: Path) -> float:
         middle = top + height // 2
         scores.append(100 * np.count_nonzero(fringe[middle:]) / max(np.count_nonzero(outline[middle:]), _MIN_OUTLINE))
     return float(np.median(scores))
+
+
+def has_speck(alpha: Image) -> bool:
+    """Return whether a small region of alpha floats beside the larger ones. A few rightly do, such as a ball."""
+    is_visible, diagonal = alpha >= _VISIBLE, np.hypot(*alpha.shape)
+    _, labels, stats, _ = cv2.connectedComponentsWithStats(is_visible.view(np.uint8))
+    areas = stats[:, cv2.CC_STAT_AREA]
+    areas[0] = 0  # the background
+    is_large = areas >= _MAX_SPECK * areas.sum()
+    is_small = ~is_large & (areas >= _MIN_SPECK * diagonal**2)
+    if not is_small.any():
+        return False
+    distances = cv2.distanceTransform((~is_large[labels]).view(np.uint8), cv2.DIST_L2, 3)
+    is_small[labels[distances < _SPECK_DISTANCE * diagonal]] = False
+    return bool(is_small.any())
+
+
+def measure_specks(video: Path, mattes: Path) -> float:
+    """Return the percentage of frames with a speck."""
+    return 100 * fmean(has_speck(read_gray(path)) for path in find_mattes(video, mattes))
 
 
 def is_point_right(mask: Mask, x: int, y: int, *, is_kept: bool) -> bool:

@@ -211,6 +211,25 @@ def test_fringe_breaks_its_floor(tmp_path, capsys) -> None:
     assert f"| default | fresh | fringe | 252.53 | {floor:g} | **broken** |" in capsys.readouterr().out
 
 
+@pytest.mark.parametrize(
+    ("left", "side", "level", "expected"),
+    [(200, 3, 51, True), (200, 3, 50, False), (200, 6, 255, False), (141, 3, 255, True), (140, 3, 255, False)],
+)
+def test_a_speck_is_visible_small_and_apart(left, side, level, expected) -> None:
+    matte = box(40)
+    matte[100 : 100 + side, left : left + side] = level
+    assert whole.has_speck(matte) == expected
+    assert not whole.has_speck(0 * matte)
+
+
+def test_specks_break_their_floor(tmp_path, capsys) -> None:
+    write_video(tmp_path / "hard")
+    speck = np.pad(np.full((3, 3), 255, np.uint8), ((0, SIZE[1] - 3), (0, SIZE[0] - 3)))
+    write_mattes(tmp_path / "default" / "hard" / "box", [box(40) | speck] * 2 + [box(40)] * (FRAMES - 2))
+    assert floors.main([str(tmp_path), "--sets", "hard", "--outputs", str(tmp_path)]) == 1
+    assert "| default | hard | specks | 18.18 |" in capsys.readouterr().out
+
+
 def test_davis_train_is_scored_on_its_frames_and_masks(tmp_path, capsys) -> None:
     sequence = tmp_path / "video" / "davis-train" / "box"
     for name in ("frames", "masks"):
