@@ -5,6 +5,7 @@ from copy import deepcopy
 import numpy as np
 import pytest
 import torch
+from optional_packages import needs_onnxruntime
 from safetensors.torch import load_file
 from stand_ins.limits import set_limits
 
@@ -21,7 +22,7 @@ from isomer.runtime.networks.edges import TILE
 from isomer.weights import BUNDLED_WEIGHTS
 
 
-@pytest.mark.parametrize("backend", ["openvino", "onnx"])
+@pytest.mark.parametrize("backend", ["openvino", pytest.param("onnx", marks=needs_onnxruntime)])
 def test_the_file_in_the_package_is_the_checkpoint(backend, images):
     network = EdgeNetwork().eval()
     network.load_state_dict(load_file(BUNDLED_WEIGHTS.parents[2] / "checkpoints" / "edges.safetensors"))
