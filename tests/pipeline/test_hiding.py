@@ -165,7 +165,7 @@ def test_a_job_is_searched_once_when_a_result_hides_everybody():
     assert needs_search(folder, options)
     write_result(folder, ResultRequest("composites", options, 0, ""), Path("out.zip"), limits, 2**30, lambda *_: None)
     assert not needs_search(folder, options)
-    pictures = (frame_tasks.render_hidden(folder, limits, position, options) for position in range(COUNT))
+    pictures = (frame_tasks.render_frame(folder, limits, position, options) for position in range(COUNT))
     images = [cv2.imdecode(np.frombuffer(data, np.uint8), cv2.IMREAD_COLOR)[..., ::-1] for data in pictures]
     assert list_visible(scene, images) == {HOST}
     assert len(Results.open(job_results(folder)).objects.objects) == 2

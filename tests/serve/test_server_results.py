@@ -406,7 +406,9 @@ def test_a_title_takes_an_uploaded_font_but_no_path(client: TestClient, job: dic
     assert "not a font" in client.post(f"{address}/backgrounds", content=font[:100]).json()["detail"]
 
 
-def test_one_hidden_frame_is_that_of_the_download(client: TestClient, job: dict) -> None:
+def test_one_hidden_frame_is_that_of_the_download(start: Start, clip: Path) -> None:
+    client = start(workers.segment_everybody)
+    job = wait(client, submit(client, clip))
     images = unzip(client.get(f"/v1/jobs/{job['id']}/results/composites?background=pixelate&invert=true").content)
     for frame in 0, 7:
         single = client.get(f"/v1/jobs/{job['id']}/hidden/{frame}?background=pixelate").content
