@@ -67,7 +67,7 @@ def test_what_is_removed_from_a_cutout_stays_covered(removal, caplog):
     with open_project("clip.isomer.json") as opened:
         assert not (opened.results.maps[0][TRUTH[0] == GUEST] > 127).any()
     assert list_visible() == set()
-    assert "to show it, add --drop" in caplog.text
+    assert "to show it, add drop=" in caplog.text
 
 
 @pytest.mark.parametrize(

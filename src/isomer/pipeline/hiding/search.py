@@ -54,7 +54,7 @@ def add_search(frames: Iterable[Frame], results: Results, options: VideoOptions)
     """
     corrections, results = results.corrections, view_results(results, options)
     if results.corrections != corrections:
-        _log.info("what corrections have removed from the cutout stays hidden; to show it, add drop=X,Y@T")
+        _log.info("corrections: what they have removed from the cutout stays hidden; to show it, add drop=X,Y@T")
     if not lacks_search(results, options):
         yield results
         return
