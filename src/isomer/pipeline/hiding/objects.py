@@ -230,7 +230,7 @@ def _find_drawn_covers(results: Results) -> dict[int, int]:
 def _unite(values: NDArray[np.uint8], others: NDArray[np.uint8]) -> NDArray[np.uint8]:
     """Return the maximum of two maps, at the size of the larger one."""
     smaller, larger = sorted((values, others), key=np.size)
-    return np.maximum(larger, cv2.resize(smaller, larger.shape[::-1]))
+    return np.asarray(np.maximum(larger, cv2.resize(smaller, larger.shape[::-1])), np.uint8)
 
 
 def _clear(values: NDArray[np.uint8], mask: Mask) -> NDArray[np.uint8]:
