@@ -68,7 +68,7 @@ def plan_path(
 
 def _rate_positions(mask: Mask, axis: int) -> _Profile:
     """Return the cost per second of each position of the viewport in one frame."""
-    heads = list(_find_heads(mask))
+    heads = list(_find_heads(mask, axis))
     # The power prefers one whole head to two halves.
     gains = np.sum([weight * _measure_inside(head, axis) ** 4 for head, weight in heads], axis=0)
     inside = _measure_inside(mask, axis)
@@ -79,7 +79,7 @@ def _rate_positions(mask: Mask, axis: int) -> _Profile:
     return np.asarray(_HEAD_COST * (1 - gains / gains.max()) ** 2 + _BODY_COST * lost**2 + _CENTER_COST * off_center**2)
 
 
-def _find_heads(mask: Mask) -> Iterator[tuple[Mask, float]]:
+def _find_heads(mask: Mask, axis: int) -> Iterator[tuple[Mask, float]]:
     """Yield the parts of a mask that may be heads, with their weights: the tops of the thick parts of each region."""
     for region in _split(mask):
         radius = cv2.distanceTransform(np.pad(region, 1).view(np.uint8), cv2.DIST_L2, cv2.DIST_MASK_5).max()
@@ -91,10 +91,13 @@ def _find_heads(mask: Mask) -> Iterator[tuple[Mask, float]]:
             yield thick & (rows >= middle), 0.15 * size
             continue
         yield thick, 0.2 * size
-        # A neck may hold a head lower than a wing or a back, and a small head may be as thin as a limb.
-        for part, weight in [*((part, 1.0) for part in _split(thick, 0)), (region, 0.3)]:
+        # A neck may hold a head lower than a wing or a back. A thin top is a raised hand or a small head, which only a
+        # viewport that moves up and down would lose.
+        for part, weight in [*((part, 1.0) for part in _split(thick, 0)), (region, 1.0 if axis else 0.1)]:
             if (top := rows[part].min()) <= middle:
                 band = part & (rows <= top + _HEAD_HEIGHT * radius)
+                if axis:  # down to the chin: a head is a little higher than it is wide
+                    band |= part & (rows <= top + 1.2 * band.sum(1).max())
                 yield from ((head, weight * size * head.sum() / band.sum()) for head in _split(band))
 
 
