@@ -257,7 +257,7 @@ def test_large_corrections_reach_their_limit_sooner(start: Start, clip: Path) ->
     set_limits(correction_bytes_per_job=1500)
     client = start(workers.segment_bright, session=workers.Eraser)
     address = f"/v1/jobs/{wait(client, submit(client, clip))['id']}/corrections"
-    large, small = ({"frame": 1, "add": [[0.25, 0.5]] * count} for count in (64, 1))
+    large, small = ({"frame": 1, "remove": [[0.25, 0.5]] * count} for count in (64, 1))
     assert [client.post(address, json=each).status_code for each in (large, large, small)] == [201, 422, 201]
 
 
@@ -267,7 +267,7 @@ def test_concurrent_corrections_are_kept_up_to_the_limit(start: Start, clip: Pat
     client = start(workers.segment_bright, session=workers.Eraser)
     job = wait(client, submit(client, clip))
     address = f"/v1/jobs/{job['id']}/corrections"
-    corrections = [{"frame": 1, "add": [[index / 100, 0.5]]} for index in range(16)]
+    corrections = [{"frame": 1, "remove": [[index / 100, 0.5]]} for index in range(16)]
     with ThreadPoolExecutor(8) as pool:
         responses = list(pool.map(lambda correction: client.post(address, json=correction), corrections))
     accepted = [

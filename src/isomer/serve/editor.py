@@ -20,6 +20,7 @@ from isomer.serve.workers import edit_tasks
 from isomer.serve.workers.worker_process import WorkerError, WorkerProcess
 
 _POLL_SECONDS = 0.02
+_ASK_SECONDS = 0.2  # between two questions to the worker, which take time from its tracking
 
 
 @dataclass
@@ -52,7 +53,7 @@ class Editor:
     async def add(self, job: Job, correction: dict[str, Any]) -> None:
         """Add a correction, as `isomer.serve.routes.corrections.receive_correction` returns it."""
         job.check_frame(correction["frame"])
-        async with self._take_turn_when(edit_tasks.has_reached, job, correction["frame"]):
+        async with self._take_turn_when(edit_tasks.can_read, job, correction):
             await self._admit(job, correction)
             corrections = [*job.corrections, correction]
             await self._change(job, corrections, [], {correction["frame"]}, is_revised=bool(job.undone))
@@ -172,7 +173,7 @@ class Editor:
         await asyncio.gather(*tasks, return_exceptions=True)
 
     @asynccontextmanager
-    async def _take_turn_when(self, is_ready: Callable[..., bool], job: Job, argument: int) -> AsyncIterator[None]:
+    async def _take_turn_when(self, is_ready: Callable[..., bool], job: Job, argument: object) -> AsyncIterator[None]:
         """Take the turn once the corrections have spread far enough. The session would do that in one long step."""
         while True:
             async with self._turn:
@@ -180,7 +181,7 @@ class Editor:
                 if not spread or spread.is_complete or spread.error or await self._run(job, is_ready, argument):
                     yield
                     return
-            await asyncio.sleep(_POLL_SECONDS)
+            await asyncio.sleep(_ASK_SECONDS)
 
     async def _admit(self, job: Job, correction: dict[str, Any]) -> None:
         """Refuse a further correction if the job has no room for it, and give one of a new object its ID."""

@@ -93,6 +93,13 @@ def test_a_correction_is_read_in_its_frame_as_the_earlier_ones_leave_it(then):
     assert list_frames_with(NEIGHBOR, session.results) == [5, 6, 7]
 
 
+def test_an_addition_waits_for_a_removal_that_makes_its_frame_look_as_if_it_had_lost_an_object():
+    session = open_flawed_session()
+    session.add(replace(EMPTY, start=0, end=7))
+    assert [session.can_read(each) for each in (REMOVE_NEIGHBOR, ADD_PAW, REMOVE_SHADOW)] == [True, False, False]
+    assert session.add(Correction(3, add=REMOVE_NEIGHBOR.remove)) == 3  # a new object, as after waiting
+
+
 def test_a_new_correction_does_not_make_the_one_before_begin_again():
     session = open_flawed_session()
     session.add(REMOVE_NEIGHBOR)

@@ -142,7 +142,9 @@ class Session:
         if not correction.includes(correction.frame):
             raise ArgumentError("frame", correction.frame, "outside the correction's start and end; widen them")
         self._finish_after(number - 1)
-        self._prepare_reading(correction)
+        self._track_to(self.results.position_of(correction.frame))
+        if not self.can_read(correction):
+            self.finish()
         return self._apply(correction, number)
 
     def select(self, frame: int, x: float, y: float, meaning: int = 0) -> int:
@@ -200,6 +202,16 @@ class Session:
             if not (is_own_frame or is_passed) and position in list_range(results, number):
                 return False
         return True
+
+    def can_read(self, correction: Correction) -> bool:
+        """Return whether the corrections have reached all frames on which the meaning of a new one depends."""
+        position = self.results.position_of(correction.frame)
+        if not self._list_unfinished():
+            return True
+        # Redrawing compares the frames of the shot, and so does adding an object that the frame may have lost.
+        if not (correction.changes_frame and self.has_reached(position)):
+            return False
+        return not (correction.add and find_lost_object(self._workspace.seen_for(correction.for_cover), position))
 
     def is_finished_after(self, number: int) -> bool:
         """Return whether the corrections after one have reached all their frames."""
@@ -316,16 +328,6 @@ class Session:
         self._renew_unfinished()
         while not self.has_reached(position):
             self._advance()
-
-    def _prepare_reading(self, correction: Correction) -> None:
-        """Track the earlier corrections through the frames on which the meaning of a new one depends."""
-        position = self.results.position_of(correction.frame)
-        self._track_to(position)
-        if not self._list_unfinished():
-            return
-        seen = self._workspace.seen_for(correction.for_cover)
-        if not correction.changes_frame or (correction.add and find_lost_object(seen, position)):
-            self.finish()  # it is compared with the whole shot
 
     def _finish_after(self, number: int) -> None:
         """Finish the corrections after one that is about to change. What they do must not depend on when that is."""

@@ -109,8 +109,13 @@ def track(job: EditedJob) -> tuple[list[int], int | None, str | None]:
 
 
 def has_reached(job: EditedJob, position: int) -> bool:
-    """Return whether a frame has all corrections, so that a new one can be read there at once."""
+    """Return whether a frame has all corrections, so that the meanings of a click there are final."""
     return _run(job, lambda editing: editing.session.has_reached(position))
+
+
+def can_read(job: EditedJob, correction: dict[str, Any]) -> bool:
+    """Return whether a new correction can be applied at once."""
+    return _run(job, lambda editing: editing.session.can_read(Correction.from_dict(correction)))
 
 
 def is_finished_after(job: EditedJob, number: int) -> bool:
