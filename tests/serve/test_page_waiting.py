@@ -62,7 +62,7 @@ def test_a_picture_that_is_out_of_date_says_so(browser: Any, address: str, video
     changes = [
         ("/title", "the title", lambda: set_control(browser, "title", "NEW")),
         ("/preview/", "your change", browser.find_element("css selector", "#objects-found button").click),
-        ("/cutout/", "the exact edges", lambda: choose(browser, "edges", "matte")),
+        ("/frames/", "the exact picture", lambda: choose(browser, "edges", "matte")),
     ]
     for part, missing, change in changes:
         with delay_requests(browser, part):

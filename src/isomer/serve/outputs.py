@@ -99,11 +99,15 @@ class OutputCache:
     async def get(self, job: Job, kind: str, values: Mapping[str, Any], *, interruptible: bool = False) -> Path:
         """Return the file of a result with all corrections. If `interruptible`, changing them raises OutdatedError."""
         folder = await self.find_folder(job)
-        options = self._choose_options(job, kind, values)
+        options = self.choose_options(job, kind, values)
         while True:
             await self.editor.wait(job, interruptible=interruptible)
             corrections = job.corrections
-            if kind == PREVIEW and not (corrections or options.needs_ids) and options.edges == VideoOptions.edges:
+            if (
+                kind == PREVIEW
+                and not (corrections or options.needs_all_frames)
+                and options.edges == VideoOptions.edges
+            ):
                 return folder / PREVIEW_VIDEO
             settings = _digest([vars(options), options.has_layer_behind and is_given(options.background)])
             name = kind + _result_suffix(kind, options)
@@ -132,7 +136,7 @@ class OutputCache:
             if source == UPLOADED
         }
 
-    def _choose_options(self, job: Job, kind: str, values: Mapping[str, Any]) -> VideoOptions:
+    def choose_options(self, job: Job, kind: str, values: Mapping[str, Any]) -> VideoOptions:
         """Return the options of a result. Those that do not change it have their defaults, so it is written once."""
         values = {"objects": False, "names": False, **self.find_uploads(job, values)}
         if output := OUTPUT_FORMATS.get(kind):

@@ -5,7 +5,7 @@ from collections.abc import Callable, Generator, Iterable, Sequence
 from dataclasses import dataclass, replace
 from fractions import Fraction
 from pathlib import Path
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 import numpy as np
 from numpy.typing import NDArray
@@ -71,6 +71,23 @@ def crop_to_sticker(
 
     sticker = _StickerSource(source.path, size, source.fps, len(frames), options.sticker_side is not None)
     return sticker, read(), options.for_moved_frames()
+
+
+def sketch_sticker(
+    sketches: Iterable[SegmentedFrame], scale: float, source: Source, options: RenderOptions
+) -> tuple[Size, dict[int, PixelBox], RenderOptions]:
+    """Estimate a sticker from frames that are smaller by a factor, which takes far less time than their edges.
+
+    Returns:
+        Its size, the box of each of its frames by index, and the options to draw these once they are moved.
+    """
+    lengths: dict[str, Any] = {name: round(scale * getattr(options, name)) for name in ("grow", "shrink")}
+    small = replace(options, **lengths, min_area=round(scale**2 * options.min_area), feather=0, blending=None)
+    with Spool(np.uint8) as alphas:
+        frames, windows = _find_windows(sketches, small, alphas)
+    enlarged = [window and PixelBox(*(round(side / scale) for side in window)) for window in windows]
+    size, boxes, options = _fit_windows(enlarged, source, options)
+    return size, {index: boxes[frame.shot] for index, frame in frames.items()}, options.for_moved_frames()
 
 
 def _find_windows(

@@ -47,6 +47,10 @@ export class Layers {
     return [this.background, this.behind, this.font];
   }
 
+  get isLoading() {
+    return this.title.isLoading || this.files.some((file) => file.isLoading);
+  }
+
   open(job, signal) {
     this.close();
     for (const file of this.files) file.open(job, signal);
@@ -69,15 +73,17 @@ export class Layers {
 
   /**
    * Load what the settings need. `address` is that of the job, `choice` has the parameters of its objects, and `revision`
-   * changes with its masks.
+   * changes with its masks. `sticker` has the parameters of the crop in which the title is set.
    */
-  update(address, choice, revision) {
+  update(address, choice, revision, sticker) {
     for (const file of this.files) file.update();
     const hasColor = Boolean($("title_color").value); // else the color depends on the place and the background
-    const fixed = $("title_place").value ? [["title_size", $("title_size").value], ["title_place", hasColor ? "center" : $("title_place").value]] : choice;
+    const fixed = $("title_place").value ? [["title_size", $("title_size").value], ["title_place", hasColor ? "center" : $("title_place").value]] : [];
+    const followsMasks = !fixed.length || sticker.length > 0;
     const text = settings.titleParameters();
-    if (text.length && !hasColor) text.push(settings.titleBackground());
-    this.title.request(text.length ? `${address}/title?${new URLSearchParams([...text, ...fixed])}#${fixed === choice ? revision : ""}` : null);
+    if (text.length && !hasColor && !settings.findMessenger()) text.push(settings.titleBackground());
+    const query = new URLSearchParams([...text, ...fixed, ...sticker, ...(followsMasks ? choice : [])]);
+    this.title.request(text.length ? `${address}/title?${query}#${followsMasks ? revision : ""}` : null);
   }
 
   /**
@@ -130,8 +136,7 @@ export class Layers {
   }
 
   /** Return the sizes and places as parameters of a download; the title gets those, and the color, that the page shows. */
-  async toParameters() {
-    await this.title.loading;
+  toParameters() {
     const { layout } = this.title;
     const has = { title: layout, behind: $("behind-id").value, object: settings.canMoveObject() };
     const read = (name) => ["size", "place"].map((key) => [`${name}_${key}`, $(`${name}_${key}`).value]);

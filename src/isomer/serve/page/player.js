@@ -14,20 +14,22 @@ import { showNotice } from "./messages.js";
 import { describeLimits, messengers } from "./messengers.js";
 import { ObjectList, THE_REST } from "./objects.js";
 import { OpenJob } from "./open-job.js";
-import { WHOLE, drawInBox } from "./placement.js";
+import { PausedFrame } from "./paused-frame.js";
+import { WHOLE } from "./placement.js";
 import { PURPOSES } from "./purposes.js";
 import { Renderer } from "./renderer.js";
 import { findVideo } from "./saved-videos.js";
 import * as settings from "./settings.js";
 import { connectShortcuts } from "./shortcuts.js";
-import { SoftCutout } from "./soft-cutout.js";
 import { StoredSettings } from "./stored-settings.js";
 import { Timeline } from "./timeline.js";
 import { TOOL_KEYS, describeTools } from "./tools.js";
 import { isVisible, showView } from "./views.js";
 import { Zoom } from "./zoom.js";
 
+const EXACT_PICTURE = "the exact picture";
 const CUTOUT_COLOR = "#00b140"; // behind the small cutouts at first; few things have it
+const MOVING_OPTIONS = /^(object_|sticker)/; // which take the frame from its place
 const $ = (id) => document.getElementById(id);
 const { selected } = settings;
 
@@ -43,7 +45,7 @@ const bars = new CorrectionBars({
 const strip = new CutoutStrip(seek, saveSettings);
 const objects = new ObjectList($("objects-found"), (id) => current.edits.toggle(id));
 const layers = new Layers(draw, () => changeLook("layers"));
-const softCutout = new SoftCutout(draw);
+const pausedFrame = new PausedFrame(draw);
 const downloads = new Downloads(describeDownload);
 const input = new CorrectionInput({
   picture: $("picture"),
@@ -99,7 +101,7 @@ export async function openPlayer(job, signal, onCancel) {
 export function closePlayer() {
   downloads.cancel();
   layers.close();
-  softCutout.request(null);
+  pausedFrame.request(null);
   bars.reset();
   strip.reset();
   current = null;
@@ -167,7 +169,7 @@ function draw() {
   if (!current) return;
   const { job, preview, history, times, address } = current;
   const choice = objects.toParameters(history.dropped);
-  layers.update(address, current.isDone ? choice : [], current.loaded.objects);
+  layers.update(address, current.isDone ? choice : [], current.loaded.objects, findSticker() ? settings.stickerParameters() : []);
   if (!renderer.frame.canvas.width) return showHelp();
   const view = $("compare").ariaPressed === "true" ? "original" : selected("view") === "cutout" ? "cutout" : settings.shownFormat();
   const isResult = view === "cutout" && selected("tool") === "move"; // corrections need the frame where it is
@@ -181,19 +183,20 @@ function draw() {
   const images = layers.render(preview.index, times?.[preview.index] ?? 0, preview.isPlaying, size, () => renderer.findObjectBox());
   const seeksRest = input.isAiming && !["remove", "eraser"].includes(selected("tool")); // in it, a faint leftover would be lost
   const showsRest = view === "cutout" && seeksRest && !preview.isPlaying && selected("background") !== "original" && !settings.hidesObject();
+  pausedFrame.request(locatePausedFrame(view, isResult));
   renderer.draw({
     view,
     mask: settings.maskSettings(((placement?.box[3] ?? 1) * renderer.height) / job.height),
-    layers: settings.layerSettings(job, renderer.height / (placement?.size ?? frame)[1]),
+    layers: settings.layerSettings(renderer.height / (placement?.size ?? frame)[1]),
     background: (selected("background") === "file" && images.background) || settings.readBackground(),
     behind: images.between,
-    cutout: findExactFrame(view, choice, placement),
+    exact: pausedFrame.image,
     showsRest,
     area: layers.area,
     replacesBars: layers.replacesBars,
   });
   layers.showControls(isResult);
-  $("stage").style.setProperty("--aspect", size[0] / size[1]);
+  $("stage").style.setProperty("--aspect", pausedFrame.image ? pausedFrame.image.width / pausedFrame.image.height : size[0] / size[1]);
   $("rest-help").hidden = !showsRest;
   showHelp();
 }
@@ -202,19 +205,17 @@ function findSticker() {
   return settings.isSticker() ? current.findSticker(settings.findMessenger()) : null;
 }
 
-/** Return the paused frame as it is downloaded, once the server has sent it, if the preview would differ from that. */
-function findExactFrame(view, choice, placement) {
-  const { preview, history, address } = current;
-  const hides = view === "cutout" && settings.hidesObject();
-  const isSoft = ["matte", "cutout"].includes(view) && selected("edges") === "matte";
-  const isNeeded = (hides || isSoft) && current.isDone && !preview.isPlaying && !current.spread;
-  const own = settings.maskParameters().map((pair) => (hides && pair[0] === "invert" ? ["background", settings.readBackground()] : pair));
-  const query = new URLSearchParams([...own, ...choice]);
-  softCutout.request(isNeeded ? `${address}/${hides ? "hidden" : "cutout"}/${preview.index}?${query}#${history.revision}` : null);
-  if (!softCutout.image || !placement) return softCutout.image;
-  const moved = new OffscreenCanvas(...placement.size);
-  drawInBox(moved.getContext("2d"), softCutout.image, placement.box, placement.size);
-  return moved;
+/** Return the address of the frame as it is downloaded, or null while the browser has to draw it. */
+function locatePausedFrame(view, isResult) {
+  const { preview, history, address, isDone, spread } = current;
+  const isMoving = preview.isPlaying || layers.handles.isDragging;
+  const lacksLayer = layers.isLoading || $("title-problem").textContent;
+  const lacksFrame = isResult && settings.isSticker() && !findSticker()?.has(preview.index);
+  if (view === "original" || !isDone || spread || isMoving || lacksLayer || lacksFrame) return null;
+  const format = settings.shownFormat();
+  const parameters = listParameters(format, isResult && settings.findMessenger() ? { sticker_for: selected("messenger") } : {});
+  const shown = parameters.filter(([key]) => isResult || !MOVING_OPTIONS.test(key));
+  return `${address}/frames/${preview.index}/${format}?${new URLSearchParams(shown)}#${history.revision}`;
 }
 
 /** Show what the tool does, and whether the download differs from the picture. */
@@ -224,11 +225,12 @@ function showHelp() {
   const canRepeat = findRepeatable() !== null;
   const missing = findMissing();
   const isLeftOut = tool === "move" && findSticker()?.has(current.preview.index) === false;
-  $("picture-note").textContent = missing ? `Out of date: waiting for ${missing}…` : isLeftOut ? "This frame is not in the sticker." : "";
+  $("picture-note").textContent = missing ? `Out of date: waiting for ${missing}…` : isLeftOut ? "This frame is not in the sticker." : pausedFrame.problem;
+  $("picture-note").classList.toggle("late", missing === EXACT_PICTURE);
   const warning = current.job.warning ?? "";
   if ($("job-warning").textContent !== warning) Object.assign($("job-warning"), { textContent: warning, hidden: !warning });
   $("picture").setAttribute("aria-busy", Boolean(missing));
-  const isFinal = current.isDone && !missing && !isLeftOut && !$("title-problem").textContent;
+  const isFinal = current.isDone && !missing && !isLeftOut && !pausedFrame.problem && !$("title-problem").textContent;
   describeTools({ tool, hides: settings.hidesObject(), aimed: input.aimed, canDrag, canRepeat, isFinal });
 }
 
@@ -238,7 +240,7 @@ function findMissing() {
   if (layers.title.isLoading) return "the title";
   if (layers.files.some((file) => file.isLoading)) return "your file";
   if (settings.isSticker() && !current.hasTimeline) return "the sticker's crop";
-  return softCutout.isLoading ? "the exact edges" : "";
+  return pausedFrame.isLoading ? EXACT_PICTURE : "";
 }
 
 function showPlaying() {
@@ -449,6 +451,14 @@ function followSettings(changes) {
   if ("dropped" in changes || "edges" in changes) current.update();
 }
 
+/** Return the parameters of a result as pairs; its `own` replace those of the settings. */
+function listParameters(format, own) {
+  const all = [...settings.downloadParameters(NO_BACKGROUND[format]), ...layers.toParameters()];
+  const isReplaced = (key) => key in own || (own.sticker_for && /^(object_|sticker_side|background)/.test(key)); // the messenger decides
+  const chosen = [...all.filter(([key]) => !isReplaced(key)), ...Object.entries(own)].filter(([key]) => format !== "project" || key === "threshold"); // it stores no others
+  return [...chosen, ...objects.toParameters(current.history.dropped, $("objects").checked)];
+}
+
 async function describeDownload(format, own) {
   const { address, job, history } = current;
   const { foreignChanges } = history;
@@ -457,10 +467,8 @@ async function describeDownload(format, own) {
     if (history.foreignChanges !== foreignChanges) throw new Error(`${CHANGED_ELSEWHERE} Look at them, and download again.`);
   };
   await Promise.all([layers.awaitFiles(), history.queue]); // the download has all that the user has done before
-  const all = [...settings.downloadParameters(NO_BACKGROUND[format]), ...(await layers.toParameters())];
-  const isReplaced = (key) => key in own || (own.sticker_for && /^(object_|sticker_side|background)/.test(key)); // the messenger decides
-  const chosen = [...all.filter(([key]) => !isReplaced(key)), ...Object.entries(own)].filter(([key]) => format !== "project" || key === "threshold"); // it stores no others
-  const parameters = new URLSearchParams([...chosen, ...objects.toParameters(history.dropped, $("objects").checked)]);
+  await layers.title.loading;
+  const parameters = new URLSearchParams(listParameters(format, own));
   const results = `${address}/results`;
   const remark = current.findSticker(messengers[own.sticker_for])?.describeShortening() ?? "";
   const url = format === "project" ? `${address}/project` : `${results}/${format}`;

@@ -1,8 +1,8 @@
-// Draws a frame and its mask, as isomer.media writes them. A preview has both in one picture: the frame above its
-// probability map.
+// Shows the server's picture of a paused frame, and otherwise comes close to it with a picture of the preview, which has
+// the frame above its probability map.
 
+import { averageCells, chooseCell } from "./effects.js";
 import { adjustMask, coverObject, growObject, invert } from "./mask-adjustments.js";
-import { chooseBlock, chooseRadius, pixelate } from "./pixelate.js";
 import { drawInBox } from "./placement.js";
 
 const VIEWS = { overlay: 0, mask: 1, cutout: 2, original: 3, matte: 4 };
@@ -11,8 +11,7 @@ const REST_OPACITY = 0.22; // of what is left out, while the user aims at it
 const BOX_SAMPLES = 128; // along the longer side of a frame, from which the box of its objects is found
 const MAX_SIDE = 2048; // of the canvas, in pixels
 const MIN_SIDE = 512; // up to which a sticker is drawn with all its pixels
-// Pixels of the frame's shorter side in the swatches, by their IDs. That of the blur is the background too, as in downloads.
-const SWATCH_SIDES = { blurred: 25, original: 48, grayscale: 48, pixelated: 5 };
+const SWATCH_SIDES = { blurred: 8, lens: 20, original: 48, grayscale: 48, pixelated: 5 }; // pixels of their shorter sides
 
 const VERTEX_SHADER = `
 attribute vec2 corner;
@@ -27,7 +26,8 @@ precision highp float;
 uniform sampler2D picture;  // the frame above its probability map
 uniform sampler2D adjusted;  // opacity of the layer in front
 uniform sampler2D background;
-uniform sampler2D cutout;  // the frame with soft edges
+uniform vec2 backgroundScale;  // below 1 if its last cells reach beyond the frame
+uniform sampler2D exact;  // the server's picture
 uniform sampler2D behind;
 uniform sampler2D rim;  // its opacity
 uniform vec4 rimColor;  // transparent if there is none
@@ -35,7 +35,7 @@ uniform int effect;
 uniform vec2 size;  // of the frame, in pixels
 uniform float threshold;
 uniform bool isAdjusted;
-uniform bool hasCutout;
+uniform bool isExact;
 uniform float rest;  // opacity of what is not the object
 uniform int view;
 uniform vec4 area;  // the picture inside the bars
@@ -68,9 +68,13 @@ void main() {
   vec3 c = texture2D(picture, inside(at) * vec2(1.0, 0.5)).rgb;
   float alpha = 1.0;
   bool isBar = any(lessThan(at, area.xy)) || any(greaterThan(at, area.xy + area.zw));
-  if (isBar && view != 3) {
+  if (isExact) {
+    vec4 result = mix(over(vec4(0.0), texture2D(exact, at)), vec4(c, 1.0), rest * (1.0 - opacity(at)));
+    c = result.rgb;
+    alpha = result.a;
+  } else if (isBar && view != 3) {
     if (view == 2 && !hasBackground) alpha = 0.0;
-    if (view == 2 && replacesBars) c = texture2D(background, at).rgb;
+    if (view == 2 && replacesBars) c = texture2D(background, at * backgroundScale).rgb;
     if (view == 1 || view == 4 || alpha == 0.0) c = vec3(0.0);
   } else if (view == 0) {
     float gray = dot(c, vec3(0.299, 0.587, 0.114));
@@ -79,15 +83,14 @@ void main() {
   } else if (view == 1) {
     c = vec3(mask(at));
   } else if (view == 2) {
-    vec4 object = hasCutout ? texture2D(cutout, at) : vec4(c, opacity(at));
     vec4 back = effect == 1 ? vec4(c, 1.0)
-      : effect == 2 ? vec4(vec3(dot(c, vec3(0.2126, 0.7152, 0.0722))), 1.0) : texture2D(background, at);
+      : effect == 2 ? vec4(vec3(dot(c, vec3(0.2126, 0.7152, 0.0722))), 1.0) : texture2D(background, at * backgroundScale);
     vec4 result = over(mix(back * back.a, vec4(c, 1.0), rest), texture2D(behind, at));
-    result = over(over(result, vec4(rimColor.rgb, rimColor.a * texture2D(rim, at).r)), object);
+    result = over(over(result, vec4(rimColor.rgb, rimColor.a * texture2D(rim, at).r)), vec4(c, opacity(at)));
     c = result.rgb;
     alpha = result.a;
   } else if (view == 4) {
-    c = vec3(hasCutout ? texture2D(cutout, at).a : opacity(at));
+    c = vec3(opacity(at));
   }
   gl_FragColor = vec4(c, alpha);
 }`;
@@ -163,38 +166,36 @@ export class Renderer {
    *
    * `mask` has the settings of `adjustMask`, and `layers` those of `layerSettings`. The others are for the view `cutout`:
    * `background` is a color such as "#00ff00", the name of an effect or an image of the frame's size, else there is none;
-   * `behind` is such an image or null; `cutout` is an image with alpha to show instead of the frame, or null; `showsRest`
-   * lets the rest of the frame shine through. `area` is the box inside the bars, and `replacesBars` puts the background
-   * in their place.
+   * `behind` is such an image or null; `showsRest` lets the rest of the frame shine through. `area` is the box inside the
+   * bars, and `replacesBars` puts the background in their place. `exact` is the server's picture of all this, or null.
    */
   draw(look) {
     if (!this.isSupported || !this.width || this.#isDrawn(look)) return;
-    const { view, mask, layers, background, behind, cutout, showsRest, area, replacesBars } = look;
+    const { view, mask, layers, background, behind, exact, showsRest, area, replacesBars } = look;
     const { gl, uniforms, width, height } = this;
     const isCutout = view === "cutout";
     const [outline, hidesObject] = isCutout ? [layers.outline, layers.hidesObject] : [null, false];
-    const isPixelated = isCutout && background === "pixelate";
+    const hasEffect = isCutout && ["lens", "blur", "pixelate"].includes(background);
     this.threshold = mask.threshold;
-    this.opacity = this.#adjust(mask, layers.isInverted || outline || isPixelated);
+    this.opacity = this.#adjust(mask, layers.isInverted || outline || hasEffect);
     const object = hidesObject ? coverObject(this.opacity, width, height) : this.opacity;
     const front = layers.isInverted ? invert(object) : object;
     if (front) this.#setOpacity(gl.TEXTURE1, front);
-    const blockSize = hidesObject && isPixelated ? chooseBlock(object, width, height, layers.blockSize) : layers.blockSize;
-    const blocks = isPixelated && pixelate(this.copy.getImageData(0, 0, width, height), blockSize, hidesObject ? null : front);
-    const blurred = hidesObject && background === "blur" && this.#blur(chooseRadius(object, width, height, layers.blockSize));
-    this.#setImage(gl.TEXTURE2, blocks || blurred || this.#toImage(background));
-    if (cutout) this.#setImage(gl.TEXTURE3, cutout);
-    this.#setImage(gl.TEXTURE4, behind || this.#toImage(""));
-    if (outline) this.#setOpacity(gl.TEXTURE5, growObject(front, width, height, outline.width));
+    if (exact) this.#setImage(gl.TEXTURE3, exact);
+    else if (hasEffect) this.#setCells(this.copy, chooseCell(background, width, height, hidesObject ? object : null), hidesObject ? null : front, background !== "pixelate");
+    else if (background.getContext && layers.defocus) this.#setCells(background.getContext("2d"), layers.defocus / 2.3, null, true);
+    else this.#setBackground(toImage(background));
+    this.#setImage(gl.TEXTURE4, behind || toImage(""));
+    if (outline && !exact) this.#setOpacity(gl.TEXTURE5, growObject(front, width, outline.width));
     gl.uniform4fv(uniforms.rimColor, parseColor(outline?.color ?? "").map((value) => value / 255));
     gl.uniform1i(uniforms.effect, EFFECTS[background] ?? 0);
-    const scale = cutout ? Math.min(cutout.height / height, MAX_SIDE / Math.max(width, height)) : 1;
-    resize(this.canvas, Math.round(scale * width), Math.round(scale * height));
+    const sides = exact ? [exact.width, exact.height] : [width, height];
+    resize(this.canvas, ...sides.map((side) => Math.round(side * Math.min(1, MAX_SIDE / Math.max(...sides)))));
     gl.viewport(0, 0, this.canvas.width, this.canvas.height);
     gl.uniform2f(uniforms.size, width, height);
     gl.uniform1f(uniforms.threshold, mask.threshold);
     gl.uniform1i(uniforms.isAdjusted, this.opacity ? 1 : 0);
-    gl.uniform1i(uniforms.hasCutout, cutout ? 1 : 0);
+    gl.uniform1i(uniforms.isExact, exact ? 1 : 0);
     gl.uniform1f(uniforms.rest, showsRest ? REST_OPACITY : 0);
     gl.uniform4fv(uniforms.area, area);
     gl.uniform1i(uniforms.replacesBars, replacesBars ? 1 : 0);
@@ -231,7 +232,7 @@ export class Renderer {
 
   /** Whether the canvas has a look already. Without a graphics card, drawing it again would hold up the page. */
   #isDrawn(look) {
-    const hasImages = look.behind || look.cutout || typeof look.background !== "string"; // whose pixels may have changed
+    const hasImages = look.behind || look.exact || typeof look.background !== "string"; // whose pixels may have changed
     const earlier = this.drawn;
     this.drawn = hasImages ? null : JSON.stringify(look);
     return !hasImages && this.drawn === earlier;
@@ -269,20 +270,18 @@ export class Renderer {
     return adjustMask(probability, this.width, this.height, mask);
   }
 
-  /** Return the frame so small that it is blurred by about a radius when it is enlarged again. */
-  #blur(radius) {
+  #setCells(context, cellSide, object, isSoft) {
     const { width, height } = this;
-    const small = (this.blurred ??= document.createElement("canvas"));
-    resize(small, Math.ceil(width / (2 * radius)), Math.ceil(height / (2 * radius)));
-    const context = small.getContext("2d");
-    context.imageSmoothingQuality = "high";
-    context.drawImage(this.copy.canvas, 0, 0, width, height, 0, 0, small.width, small.height);
-    return small;
+    const side = Math.max(cellSide, 1);
+    const cells = averageCells(context.getImageData(0, 0, width, height), side, object, isSoft);
+    this.#setBackground(cells, [width / side / cells.width, height / side / cells.height], isSoft);
   }
 
-  #toImage(background) {
-    if (background === "blur") return document.getElementById("blurred");
-    return typeof background === "string" ? new ImageData(Uint8ClampedArray.from(parseColor(background)), 1, 1) : background;
+  #setBackground(image, scale = [1, 1], isSoft = true) {
+    const { gl } = this;
+    this.#setImage(gl.TEXTURE2, image);
+    gl.texParameteri(gl.TEXTURE_2D, gl.TEXTURE_MAG_FILTER, isSoft ? gl.LINEAR : gl.NEAREST);
+    gl.uniform2fv(this.uniforms.backgroundScale, scale);
   }
 
   #drawSwatches() {
@@ -291,7 +290,7 @@ export class Renderer {
       const [swatch, scale] = [document.getElementById(id), side / Math.min(width, height)];
       resize(swatch, Math.ceil(width * scale), Math.ceil(height * scale));
       const context = swatch.getContext("2d");
-      context.imageSmoothingQuality = id === "blurred" ? "high" : "low";
+      context.imageSmoothingQuality = ["blurred", "lens"].includes(id) ? "high" : "low";
       context.drawImage(this.copy.canvas, 0, 0, width, height, 0, 0, swatch.width, swatch.height);
     }
   }
@@ -314,9 +313,9 @@ export class Renderer {
     gl.enableVertexAttribArray(0);
     gl.vertexAttribPointer(0, 2, gl.FLOAT, false, 0, 0);
     gl.pixelStorei(gl.UNPACK_ALIGNMENT, 1);
-    const names = ["size", "threshold", "isAdjusted", "hasCutout", "rest", "view", "rimColor", "effect", "area", "replacesBars", "hasBackground"];
+    const names = ["size", "threshold", "isAdjusted", "isExact", "backgroundScale", "rest", "view", "rimColor", "effect", "area", "replacesBars", "hasBackground"];
     this.uniforms = Object.fromEntries(names.map((name) => [name, gl.getUniformLocation(program, name)]));
-    for (const [unit, name] of ["picture", "adjusted", "background", "cutout", "behind", "rim"].entries()) {
+    for (const [unit, name] of ["picture", "adjusted", "background", "exact", "behind", "rim"].entries()) {
       gl.activeTexture(gl.TEXTURE0 + unit);
       gl.bindTexture(gl.TEXTURE_2D, gl.createTexture());
       for (const axis of [gl.TEXTURE_WRAP_S, gl.TEXTURE_WRAP_T]) gl.texParameteri(gl.TEXTURE_2D, axis, gl.CLAMP_TO_EDGE);
@@ -324,6 +323,11 @@ export class Renderer {
       gl.uniform1i(gl.getUniformLocation(program, name), unit);
     }
   }
+}
+
+/** Return an image itself, or one pixel of a color. */
+function toImage(background) {
+  return typeof background === "string" ? new ImageData(Uint8ClampedArray.from(parseColor(background)), 1, 1) : background;
 }
 
 /** Return red, green, blue and alpha of a color such as "#00ff00", 0 to 255; any other text is transparent. */

@@ -5,7 +5,7 @@ import { PURPOSES, arrangeControls, guessPurpose } from "./purposes.js";
 
 const $ = (id) => document.getElementById(id);
 const options = [...document.querySelectorAll("[data-option]")]; // controls with the names of the server's parameters
-const look = [...["invert", "outline", "outline-color", "outline-width", "sticker", "title", "title-color", "color"].map($), ...$("stored").children];
+const look = [...["invert", "outline", "outline-color", "outline-width", "sticker", "title", "title-color", "color", "defocus", "blend"].map($), ...$("stored").children];
 const controls = [...options, ...look];
 const LOOK_GROUPS = ["background", "destination", "messenger"]; // of radio buttons
 const GROUPS = ["purpose", "view", "edges", ...LOOK_GROUPS];
@@ -14,14 +14,13 @@ const DESTINATION_HELP = {
   green: "An MP4 on green. Take out the green with the chroma key.",
   web: "A transparent WebM. Safari does not show its alpha.",
 };
-const OF_FRAME = ["original", "blur", "pixelate", "grayscale"]; // backgrounds that show the object at its own place
+const OF_FRAME = ["original", "lens", "blur", "pixelate", "grayscale"]; // backgrounds that show the object at its own place
 const EDGES_HELP = {
   map: "A little blurred; the quickest to download.",
   refined: "",
   matte: "For hair, fur and motion blur. Pause to see them.",
 };
 const NO_COVERS = ["", "original", "grayscale"]; // backgrounds that do not hide the object when they replace it
-const BLOCK_FRACTION = 16; // the side of a block of `pixelate` is the shorter side of the frame divided by this
 let defaults = {};
 let purpose = null; // whose look the controls have
 let looks = {}; // of the purposes that the user has left
@@ -103,9 +102,16 @@ export const titleBackground = () => ["background", { "": "transparent", "#00ff0
 
 export const canMoveObject = () => !(OF_FRAME.includes(selected("background")) || $("sticker").checked || $("invert").checked);
 export const replacesBackground = () => Boolean(readBackground()) && !OF_FRAME.includes(selected("background"));
+const canDefocus = () => selected("background") === "file" && replacesBackground();
+const canBlend = () => replacesBackground() && !$("invert").checked;
+const readDefocus = () => (canDefocus() ? Number($("defocus").value) : 0);
+const readBlend = () => (canBlend() ? Number($("blend").value) : 0);
 export const isSticker = () => $("sticker").checked;
 export const findMessenger = () => messengers[selected("messenger")];
 export const rimWidth = () => ($("outline").checked ? Number($("outline-width").value) : 0);
+
+/** The size of a sticker and its margin, as parameters of a request. */
+export const stickerParameters = () => [findMessenger() ? ["sticker_for", selected("messenger")] : ["sticker", true], ["outline", rimWidth()]];
 
 /** Return why the object is not where the user has moved it, or "" if it is. */
 function describeUnusedMove() {
@@ -116,7 +122,7 @@ function describeUnusedMove() {
 }
 
 /** The settings of the mask as parameters of a request. */
-export function maskParameters() {
+function maskParameters() {
   const adjustments = options.filter(({ id }) => id !== "objects").map((control) => [control.id, getValue(control)]);
   return [...adjustments, ["edges", selected("edges")], ["invert", $("invert").checked]];
 }
@@ -128,7 +134,7 @@ export function downloadParameters(none = "") {
   // With a layer behind the object, the server's default color stands for the surroundings.
   const color = readBackground() || none;
   const background = (behind || title.length) && ["#00ff00", ""].includes(color) ? "green" : color;
-  const chosen = Object.entries({ background, behind, outline, sticker, sticker_side: findMessenger()?.side });
+  const chosen = Object.entries({ background, defocus: readDefocus(), blend: readBlend(), behind, outline, sticker, sticker_side: findMessenger()?.side });
   return [...maskParameters(), ["objects", $("objects").checked], ...chosen.filter(([, value]) => value), ...title];
 }
 
@@ -142,12 +148,12 @@ export function shownFormat() {
 }
 
 /** The layers as `Renderer` takes them, lengths in pixels of a preview that is smaller than the job by `scale`. */
-export function layerSettings({ width, height }, scale) {
+export function layerSettings(scale) {
   return {
     isInverted: $("invert").checked,
     hidesObject: hidesObject(),
     outline: $("outline").checked ? { color: $("outline-color").value, width: $("outline-width").value * scale } : null,
-    blockSize: Math.max(2, Math.round(Math.min(width, height) / BLOCK_FRACTION)) * scale,
+    defocus: readDefocus() * scale,
   };
 }
 
@@ -192,7 +198,7 @@ export function connectSettings(onInput, onChange) {
         select("background", "transparent");
         $("sticker").checked = true;
       }
-      const isHidden = control.value === "matte" ? selected("view") === "overlay" : LOOK_GROUPS.includes(control.name) || ["outline", "title"].includes(control.id);
+      const isHidden = control.value === "matte" ? selected("view") === "overlay" : LOOK_GROUPS.includes(control.name) || ["outline", "title", "defocus", "blend"].includes(control.id);
       if (isHidden) select("view", "cutout"); // which shows them
       describeSettings();
       onInput();
@@ -210,6 +216,10 @@ export function connectSettings(onInput, onChange) {
 
 export function describeSettings() {
   arrangeControls(purpose);
+  $("lens-choice").hidden = $("invert").checked; // it is too weak to hide anybody
+  if ($("invert").checked && selected("background") === "lens") select("background", "blur");
+  $("defocus-choice").hidden = !canDefocus();
+  $("blend-choice").hidden = !canBlend();
   for (const control of options) {
     const value = control.parentElement.querySelector(".value");
     if (value) value.textContent = control.step < 0.1 ? Number(control.value).toFixed(2) : control.value;

@@ -28,6 +28,7 @@ from isomer.serve.workers.search import needs_search
 
 _LAYERS = tuple(get_options(LayerOptions))
 _PICTURE = (*get_options(MaskAdjustments), "edges", "keep", "drop")  # options of all results that show the object
+_RESULT = (*_PICTURE, "objects", "background", *_LAYERS, "aspect")
 _HIDING = {"invert": True, "background": "blur"}  # all covers hide the same masks
 
 Kind = Enum("Kind", {name: name for name in OUTPUT_FORMATS}, type=str)  # type: ignore[misc]
@@ -135,9 +136,11 @@ def create_result_router(queue: JobQueue) -> APIRouter:
     project_options, timeline_options = take("threshold", "keep", "drop"), take_with_hiding("keep", "drop", "aspect")
     cutout_options = take(*_PICTURE, "invert", "outline", "untouched")
     hidden_options = take(*_PICTURE, "background", background="blur")
-    title_names = (name for name in _LAYERS if name.startswith(("title", "object_", "invert", "untouched")))
+    title_names = (
+        name for name in _LAYERS if name.startswith(("title", "object_", "invert", "untouched", "sticker", "outline"))
+    )
     title_options = take("keep", "drop", "background", "aspect", *title_names, required="title")
-    result_options = take(*_PICTURE, "objects", "background", *_LAYERS, "aspect", "frame", "frame_type")
+    frame_options, result_options = take(*_RESULT), take(*_RESULT, "frame", "frame_type")
 
     def find(job_id: str) -> Job:
         return find_finished_job(queue, job_id)
@@ -158,7 +161,7 @@ def create_result_router(queue: JobQueue) -> APIRouter:
         job = find(job_id)
         job.check_frame(frame)
         await queue.results.find_folder(job)
-        options = replace(job.complete(queue.options), objects=False, **queue.results.find_uploads(job, values))
+        options = replace(job.complete(queue.options), **{"objects": False} | queue.results.find_uploads(job, values))
         await search(job, options, is_provisional=not wait)
         if wait:
             await queue.editor.wait(job, frame)
@@ -186,6 +189,15 @@ def create_result_router(queue: JobQueue) -> APIRouter:
             except FileNotFoundError:
                 raise ConflictError("the job is running, and keeps only its newest pictures; wait") from None
         return Response(picture, media_type="image/jpeg")
+
+    @router.get("/frames/{frame}/{kind}", response_class=Response, responses={200: {"content": {"image/png": {}}}})
+    async def paused_frame(job_id: str, frame: int, kind: Kind, values: dict[str, Any] = frame_options) -> Response:
+        """Get one frame of a result as a PNG, without waiting for downloads or storing it.
+
+        A sticker is cropped by the rough masks, so its crop can differ from the result's by a few pixels.
+        """
+        values = vars(queue.results.choose_options(find(job_id), kind.value, values))
+        return Response(await render(job_id, frame, frame_tasks.render_frame, values, True), media_type="image/png")
 
     @router.get("/cutout/{frame}", response_class=Response, responses={200: {"content": {"image/png": {}}}})
     async def cutout(job_id: str, frame: int, values: dict[str, Any] = cutout_options) -> Response:

@@ -25,11 +25,11 @@ from isomer.pipeline.results.cover_results import CoverResults
 from isomer.pipeline.results.job import job_results
 from isomer.pipeline.titles import find_title
 from isomer.pipeline.writing import write_results
-from isomer.serve.jobs import SCRATCH
 from isomer.serve.options import Limits
 from isomer.serve.workers.preview import encode_picture, open_preview, preview_size, read_preview_frame, start_rendering
 from isomer.serve.workers.search import open_results
 from isomer.serve.workers.source import open_upload, read_crop
+from isomer.serve.workers.stickers import draw_sticker, place_on_sticker
 
 _THUMBNAIL_HEIGHT = 72  # pixels
 
@@ -42,10 +42,14 @@ def render_picture(folder: Path, limits: Limits, position: int, options: VideoOp
 
 def render_frame(folder: Path, limits: Limits, position: int, options: VideoOptions) -> bytes:
     """Return a frame as the one format of some options has it, as an image of their `frame_type`."""
-    options = replace(options, frame=position, crop=read_crop(folder))
+    options = replace(options, crop=read_crop(folder))
+    if options.is_sticker:
+        return encode_image(draw_sticker(open_upload(folder, limits), open_results(folder, options), options, position))
+    options = replace(options, frame=position)
     [output] = find_formats(options).values()
     source, results = open_upload(folder, limits, image16=output.needs_image16), open_results(folder, options)
-    with TemporaryDirectory(dir=folder, prefix=SCRATCH, ignore_cleanup_errors=True) as scratch:
+    # Not named as the scratch folders of results, which are swept whenever one of those is finished.
+    with TemporaryDirectory(dir=folder, prefix=".frame-", ignore_cleanup_errors=True) as scratch:
         path = Path(scratch, output.suffix)
         read = partial(refine_results, keeps_network=True)  # a frame without an object is no error here
         write_results(source, results, options, [(output, path)], source, read=read)
@@ -55,22 +59,25 @@ def render_frame(folder: Path, limits: Limits, position: int, options: VideoOpti
 def arrange_title(folder: Path, limits: Limits, options: VideoOptions) -> dict[str, Any]:
     """Return the title of some options at the size of the preview, as `result_routes.TitleLayout`."""
     source, results = open_upload(folder, limits), open_results(folder, options)
-    scale = np.divide(preview_size(source), source.size)
+    scale, sides = np.divide(preview_size(source), source.size), source.size
     title, picture = find_title(source, results, options)
-    if not title.color:
+    if not (title.color or options.messenger):  # whose stickers have no background
         [frame], values = read_frames(source, 0, 1), select_maps(results, options)[0]
         alpha = np.asarray(cv2.resize(values, source.size)[picture], np.uint8)
         pixels = frame.crop(picture).image
         background = RenderOptions.from_options(options, source).background.render(pixels, 0.0, alpha)
         if background is not None:
             title.choose_color([background], None, alpha)
+    if options.is_sticker:
+        color, (title, sides) = title.color, place_on_sticker(source, results, options)
+        title.color, picture, scale = color, np.s_[0 : sides[1], 0 : sides[0]], np.ones(2)
     size, box, image = title.draw(window_size(picture), (scale[0], scale[1]), title.color)
     png = encode_image(np.asarray(cv2.cvtColor(image, cv2.COLOR_mRGBA2RGBA), np.uint8))
     return {
         "size": round(100 * size, 2),
         "color": f"#{bytes(title.color or (255, 255, 255)).hex()}",
-        "box": ((box / np.tile(scale, 2) + (*window_box(picture)[:2], 0, 0)) / (source.size * 2)).tolist(),
-        "picture": window_fractions(picture, source.size),
+        "box": ((box / np.tile(scale, 2) + (*window_box(picture)[:2], 0, 0)) / (sides * 2)).tolist(),
+        "picture": window_fractions(picture, sides),
         "image": f"data:image/png;base64,{base64.b64encode(png).decode()}",
     }
 
