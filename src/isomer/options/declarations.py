@@ -259,7 +259,7 @@ class VideoOptions(LayerOptions, MaskAdjustments, SegmenterOptions):
     )
     background: str | Path = option(  # noqa: RUF009
         DefaultText("#00ff00"),
-        "a color, an image, a video, lens[:RADIUS], blur[:RADIUS], pixelate[:SIZE], grayscale, original or transparent",
+        "a color, image or video, lens[:N], blur[:N], pixelate[:N], grayscale, original or transparent",
         kind=str,
         metavar="B",
         spell=spell_background,
