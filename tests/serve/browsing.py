@@ -248,13 +248,14 @@ def until_pixel(browser: Any, point: tuple[float, float], rgb: list[int], tolera
     until(browser, f"document.getElementById('canvas').width && {_read_pixels([point])}[0].every({is_near})")
 
 
-def download(browser: Any, folder: Path, format_name: str | None = None) -> Path:
+def download(browser: Any, folder: Path, format_name: str | None = None, frame_type: str = "") -> Path:
     """Download a format from the menu, or that of the large button; it replaces the files that the folder has."""
     for path in folder.glob("*"):
         path.unlink()
     if format_name:
         browser.find_element("id", "more-formats").click()
     selector = f"#formats [data-format='{format_name}']" if format_name else "#download-likely"
+    selector += f"[data-frame='{frame_type}']" if frame_type else ""
     browser.find_element("css selector", selector).click()
     until(browser, "document.getElementById('download-progress').hidden")
     while not (paths := list(folder.glob("*"))) or any(_is_partial(path) for path in paths):

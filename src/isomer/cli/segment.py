@@ -58,10 +58,13 @@ def run(arguments: argparse.Namespace) -> int:
         summary = write_video(arguments.input, arguments.out, options, arguments.at, overwrite=overwrite)
     summary = replace(summary, seconds=time.perf_counter() - started)
     rate = summary.frames / summary.seconds
+    work = f"{summary.frames} frames in {summary.seconds:.1f} s ({rate:.1f} frames/s)"
+    if options.frame is not None:
+        work = f"1 frame in {summary.seconds:.1f} s"
     written = ", ".join(map(str, summary.outputs))
     print_result(
         arguments,
-        f"{summary.frames} frames in {summary.seconds:.1f} s ({rate:.1f} frames/s): wrote {written}",
+        f"{work}: wrote {written}",
         **{key: value for key, value in vars(summary).items() if value is not None and (value or key not in _IF_TRUE)},
     )
     limits = {name: str(getattr(arguments, name)) for name in ("start", "end")}

@@ -122,6 +122,7 @@ export class Downloads {
       if (!known.has(format)) continue;
       const button = document.createElement("button");
       button.dataset.format = format;
+      if (parameters?.frame_type) button.dataset.frame = parameters.frame_type;
       for (const [tag, text] of [["b", name], ["small", type], ["span", purpose]]) {
         button.append(Object.assign(document.createElement(tag), { textContent: text }));
       }

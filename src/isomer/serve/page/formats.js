@@ -49,6 +49,15 @@ const FORMAT_GROUPS = [
     ],
   },
   {
+    title: "This frame",
+    formats: [
+      ["composites", "Picture", "PNG", "The frame that you see, at full size", { frame_type: "png" }],
+      ["composite", "Picture", "JPEG", "A small file; without a background, on black", { frame_type: "jpg" }],
+      ["composites", "Picture", "WebP", "The same as the PNG, for a web page", { frame_type: "webp" }],
+      ["composites", "Picture", "TIFF", "The same for print", { frame_type: "tiff" }],
+    ],
+  },
+  {
     title: "Annotation tools",
     formats: [
       ["cvat", "CVAT", "XML", "To go on annotating in CVAT"],

@@ -4,6 +4,7 @@ import { BackgroundFile } from "./background-file.js";
 import { LayerBoxes } from "./layer-boxes.js";
 import { WHOLE, drawInBox, findBox, findPart, findWhole, findWithin, toPlace } from "./placement.js";
 import { Title } from "./title.js";
+import { Viewports } from "./viewports.js";
 import * as settings from "./settings.js";
 
 const $ = (id) => document.getElementById(id);
@@ -21,6 +22,7 @@ export class Layers {
     this.behind = addFile("behind", "Add a picture", showBehind);
     this.font = addFile("font", "Use a font file");
     this.title = new Title(onDraw);
+    this.viewports = new Viewports(onDraw);
     this.between = document.createElement("canvas").getContext("2d");
     this.area = WHOLE; // the picture inside the bars of the frame
     this.replacesBars = false; // whether the background spans them too
@@ -59,6 +61,7 @@ export class Layers {
   close() {
     for (const file of this.files) file.close();
     this.title.request(null);
+    this.viewports.request(null);
   }
 
   /**
@@ -67,7 +70,12 @@ export class Layers {
    */
   placeFrame(index, frame, sticker) {
     if (settings.isSticker()) return sticker?.place(index, frame, settings.rimWidth()) ?? null;
-    if (!settings.canMoveObject() || !$("object_place").value) return null;
+    const [viewport, isMoved] = [this.viewports.boxes[index], settings.canMoveObject() && $("object_place").value];
+    if (viewport) {
+      const size = frame.map((side, axis) => Math.round(side * viewport[2 + axis]));
+      return { size, box: findWhole(isMoved ? this.#findFrameBox() : WHOLE, viewport) };
+    }
+    if (!isMoved) return null;
     return { size: frame, box: findWhole(findPart(this.area, this.#findFrameBox()), this.area), area: this.area };
   }
 
@@ -88,9 +96,9 @@ export class Layers {
 
   /**
    * Return the images of the `background` file and of all that lies `between` it and the object; null for none.
-   * `findObjectBox()` returns the box of the object within its frame.
+   * `findObjectBox()` returns the box of the object within its frame. `area` is where the layers between lie.
    */
-  render(frame, time, isPlaying, size, findObjectBox) {
+  render(frame, time, isPlaying, size, findObjectBox, area = this.area) {
     if (settings.canMoveObject() && !this.handles.isDragging) this.objectBox = findWithin(this.area, findObjectBox()); // the video may play on
     const [picture, background] = [this.behind, this.background].map((file) => file.follow(frame, time, isPlaying));
     const backgroundArea = this.replacesBars ? WHOLE : this.area;
@@ -99,7 +107,7 @@ export class Layers {
       return sides.map((side) => side / choose(...sides));
     };
     this.boxes = {
-      behind: picture && findBox(fit(picture, Math.max), $("behind_size").value, $("behind_place").value),
+      behind: picture && findBox(fit(picture, Math.max, area), $("behind_size").value, $("behind_place").value),
       title: this.title.findBox($("title_size").value, $("title_place").value),
       object: settings.canMoveObject() ? findPart(this.#findFrameBox(), this.objectBox) : null,
     };
@@ -113,7 +121,7 @@ export class Layers {
     };
     return {
       background: paint(this.background.copy, [[background, background && findBox(fit(background, Math.min, backgroundArea))]], backgroundArea, "black"), // as in downloads
-      between: paint(this.between, [[picture, this.boxes.behind], [this.title.layout?.image, this.boxes.title]]),
+      between: paint(this.between, [[picture, this.boxes.behind], [this.title.layout?.image, this.boxes.title]], area),
     };
   }
 

@@ -15,7 +15,7 @@ import { describeLimits, messengers } from "./messengers.js";
 import { ObjectList, THE_REST } from "./objects.js";
 import { OpenJob } from "./open-job.js";
 import { PausedFrame } from "./paused-frame.js";
-import { WHOLE } from "./placement.js";
+import { WHOLE, findWithin } from "./placement.js";
 import { PURPOSES } from "./purposes.js";
 import { Renderer } from "./renderer.js";
 import { findVideo } from "./saved-videos.js";
@@ -29,7 +29,7 @@ import { Zoom } from "./zoom.js";
 
 const EXACT_PICTURE = "the exact picture";
 const CUTOUT_COLOR = "#00b140"; // behind the small cutouts at first; few things have it
-const MOVING_OPTIONS = /^(object_|sticker)/; // which take the frame from its place
+const MOVING_OPTIONS = /^(object_|sticker|aspect)/; // which take the frame from its place
 const $ = (id) => document.getElementById(id);
 const { selected } = settings;
 
@@ -169,18 +169,23 @@ function draw() {
   if (!current) return;
   const { job, preview, history, times, address } = current;
   const choice = objects.toParameters(history.dropped);
-  layers.update(address, current.isDone ? choice : [], current.loaded.objects, findSticker() ? settings.stickerParameters() : []);
+  const shape = current.isDone && settings.readAspect() ? [["aspect", settings.readAspect()]] : [];
+  layers.update(address, current.isDone ? choice : [], current.loaded.objects, findSticker() ? settings.stickerParameters() : shape);
+  const followed = new URLSearchParams([...shape, ...choice, ["hide", settings.hidesObject()]]);
+  layers.viewports.request(shape.length ? `${address}/timeline?${followed}#${current.loaded.timeline}` : null);
   if (!renderer.frame.canvas.width) return showHelp();
   const view = $("compare").ariaPressed === "true" ? "original" : selected("view") === "cutout" ? "cutout" : settings.shownFormat();
   const isResult = view === "cutout" && selected("tool") === "move"; // corrections need the frame where it is
   const frame = [Math.round(job.height * renderer.frameAspect), job.height];
-  const sparesBars = !(view === "cutout" && settings.hidesObject()) && !(isResult && settings.isSticker());
+  const viewport = layers.viewports.boxes[preview.index];
+  const sparesBars = !(view === "cutout" && settings.hidesObject()) && !(isResult && (settings.isSticker() || viewport));
   layers.area = (sparesBars && current.pictures[preview.index]) || WHOLE;
   layers.replacesBars = current.blurred.has(preview.index) && settings.replacesBackground();
   const placement = isResult ? layers.placeFrame(preview.index, frame, findSticker()) : null;
   renderer.place(placement);
   const size = [renderer.width, renderer.height];
-  const images = layers.render(preview.index, times?.[preview.index] ?? 0, preview.isPlaying, size, () => renderer.findObjectBox());
+  const findObjectBox = () => findWithin((isResult && viewport) || WHOLE, renderer.findObjectBox());
+  const images = layers.render(preview.index, times?.[preview.index] ?? 0, preview.isPlaying, size, findObjectBox, isResult ? undefined : viewport);
   const seeksRest = input.isAiming && !["remove", "eraser"].includes(selected("tool")); // in it, a faint leftover would be lost
   const showsRest = view === "cutout" && seeksRest && !preview.isPlaying && selected("background") !== "original" && !settings.hidesObject();
   pausedFrame.request(locatePausedFrame(view, isResult));
@@ -239,6 +244,7 @@ function findMissing() {
   if (current.isFrameOutdated) return "your change";
   if (layers.title.isLoading) return "the title";
   if (layers.files.some((file) => file.isLoading)) return "your file";
+  if (layers.viewports.isLoading || (settings.readAspect() && !current.isDone)) return "the crop";
   if (settings.isSticker() && !current.hasTimeline) return "the sticker's crop";
   return pausedFrame.isLoading ? EXACT_PICTURE : "";
 }
@@ -344,7 +350,7 @@ function changeLook(name) {
   look = settings.readSettings();
   const hasChanged = Object.keys(look).some((key) => !["view", "title-color"].includes(key) && look[key] !== earlier[key]);
   if (hasChanged) history.changeLook(earlier, name === "purpose" ? chooseObjects(history.dropped) : history.dropped);
-  if (["purpose", "sticker", "messenger"].includes(name)) chooseTool(name === "purpose" ? PURPOSES[look.purpose].tool : "move");
+  if (["purpose", "sticker", "messenger", "aspect"].includes(name)) chooseTool(name === "purpose" ? PURPOSES[look.purpose].tool : "move");
   settings.describeSettings();
   showSettings();
   showState();
@@ -454,12 +460,13 @@ function followSettings(changes) {
 /** Return the parameters of a result as pairs; its `own` replace those of the settings. */
 function listParameters(format, own) {
   const all = [...settings.downloadParameters(NO_BACKGROUND[format]), ...layers.toParameters()];
-  const isReplaced = (key) => key in own || (own.sticker_for && /^(object_|sticker_side|background)/.test(key)); // the messenger decides
+  const isReplaced = (key) => key in own || (own.sticker_for && /^(object_|sticker_side|background|aspect)/.test(key)); // the messenger decides
   const chosen = [...all.filter(([key]) => !isReplaced(key)), ...Object.entries(own)].filter(([key]) => format !== "project" || key === "threshold"); // it stores no others
   return [...chosen, ...objects.toParameters(current.history.dropped, $("objects").checked)];
 }
 
 async function describeDownload(format, own) {
+  if (own.frame_type) own = { ...own, frame: current.preview.index };
   const { address, job, history } = current;
   const { foreignChanges } = history;
   const checkMasks = async () => {
@@ -472,5 +479,5 @@ async function describeDownload(format, own) {
   const results = `${address}/results`;
   const remark = current.findSticker(messengers[own.sticker_for])?.describeShortening() ?? "";
   const url = format === "project" ? `${address}/project` : `${results}/${format}`;
-  return { url: `${url}?${parameters}`, results, name: nameDownload(job, own.sticker_for ?? format), remark, checkMasks };
+  return { url: `${url}?${parameters}`, results, name: nameDownload(job, own.sticker_for ?? (own.frame_type ? `frame_${own.frame}` : format)), remark, checkMasks };
 }

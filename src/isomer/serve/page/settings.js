@@ -6,7 +6,7 @@ import { PURPOSES, arrangeControls, guessPurpose } from "./purposes.js";
 const $ = (id) => document.getElementById(id);
 const options = [...document.querySelectorAll("[data-option]")]; // controls with the names of the server's parameters
 const look = [...["invert", "outline", "outline-color", "outline-width", "sticker", "title", "title-color", "color", "defocus", "blend"].map($), ...$("stored").children];
-const controls = [...options, ...look];
+const controls = [...options, ...look, $("aspect")];
 const LOOK_GROUPS = ["background", "destination", "messenger"]; // of radio buttons
 const GROUPS = ["purpose", "view", "edges", ...LOOK_GROUPS];
 const DESTINATION_HELP = {
@@ -107,6 +107,7 @@ const canBlend = () => replacesBackground() && !$("invert").checked;
 const readDefocus = () => (canDefocus() ? Number($("defocus").value) : 0);
 const readBlend = () => (canBlend() ? Number($("blend").value) : 0);
 export const isSticker = () => $("sticker").checked;
+export const readAspect = () => (isSticker() ? "" : $("aspect").value); // a sticker has its own crop
 export const findMessenger = () => messengers[selected("messenger")];
 export const rimWidth = () => ($("outline").checked ? Number($("outline-width").value) : 0);
 
@@ -134,7 +135,7 @@ export function downloadParameters(none = "") {
   // With a layer behind the object, the server's default color stands for the surroundings.
   const color = readBackground() || none;
   const background = (behind || title.length) && ["#00ff00", ""].includes(color) ? "green" : color;
-  const chosen = Object.entries({ background, defocus: readDefocus(), blend: readBlend(), behind, outline, sticker, sticker_side: findMessenger()?.side });
+  const chosen = Object.entries({ background, defocus: readDefocus(), blend: readBlend(), behind, outline, aspect: readAspect(), sticker, sticker_side: findMessenger()?.side });
   return [...maskParameters(), ["objects", $("objects").checked], ...chosen.filter(([, value]) => value), ...title];
 }
 
@@ -198,7 +199,7 @@ export function connectSettings(onInput, onChange) {
         select("background", "transparent");
         $("sticker").checked = true;
       }
-      const isHidden = control.value === "matte" ? selected("view") === "overlay" : LOOK_GROUPS.includes(control.name) || ["outline", "title", "defocus", "blend"].includes(control.id);
+      const isHidden = control.value === "matte" ? selected("view") === "overlay" : LOOK_GROUPS.includes(control.name) || ["aspect", "outline", "title", "defocus", "blend"].includes(control.id);
       if (isHidden) select("view", "cutout"); // which shows them
       describeSettings();
       onInput();
@@ -230,6 +231,7 @@ export function describeSettings() {
   $("outline-color").hidden = $("outline-width").hidden = !$("outline").checked;
   if ($("move-help").textContent !== describeUnusedMove()) $("move-help").textContent = describeUnusedMove(); // it is announced
   $("behind-scale").hidden = !$("behind-id").value;
+  $("shape").hidden = isSticker();
   $("sticker-crop").hidden = Boolean(findMessenger());
   $("backgrounds-title").textContent = $("invert").checked ? "Cover it with" : "Background";
   $("objects-title").textContent = hidesObject() ? "Hidden objects" : "Objects";
