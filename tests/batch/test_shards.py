@@ -76,6 +76,9 @@ CHANGING = [0.0] * 3 + [0.7] * 150 + [6.0] * 4 + [0.7] * 40 + [0.0] * 100
             marks=pytest.mark.heavy,
         ),
         pytest.param([3.0] * 30, 1, 24, {"aspect": "9:16"}, id="another shape"),
+        pytest.param(
+            [3.0] * 30, 1, 24, {"formats": ("composites", "masks"), "background": "#603010", "blend": 80}, id="blend"
+        ),
         pytest.param([0.7] * 30, 1, 24, {"objects": True, "formats": OBJECT_FORMATS, "edges": "refined"}, id="objects"),
     ],
 )

@@ -218,7 +218,7 @@ class LensBackground(Background):
     def render(self, image: Pixels, time: float, alpha: NDArray[np.uint8]) -> Pixels:
         """See `Background.render`."""
         grid, radius = self._choose_grid(alpha)
-        small = defocus(downscale(image, grid), radius, alpha, self.color_space)  # type: ignore[type-var]
+        small = defocus(downscale(image, grid), radius, alpha, self.color_space)
         return np.asarray(cv2.resize(small, alpha.shape[::-1]), image.dtype)
 
     def render_planes(self, image: Planes, time: float, alpha: NDArray[np.uint8]) -> Planes:

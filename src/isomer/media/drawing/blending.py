@@ -142,7 +142,7 @@ def _create_curves(grade: Light, color_space: ColorSpace, dtype: np.dtype[Any]) 
     balance = np.array([grade.warmth, grade.tint, -grade.warmth])
     graded = _amplify(_amplify(levels[:, None], np.exp(grade.brightness)), np.exp(balance - balance @ LUMA))
     graded += grade.black * np.maximum(1 - levels[:, None], 0) ** 4
-    return np.rint(np.interp(graded, levels, values)).astype(dtype)
+    return np.asarray(np.rint(np.interp(graded, levels, values)), dtype)
 
 
 def _amplify(levels: NDArray[Any], gain: NDArray[Any]) -> NDArray[Any]:

@@ -52,8 +52,8 @@ def _guess_room(sums: cv2.typing.MatLike) -> cv2.typing.MatLike:
     """Return smooth colors with a weight of 1 for weighted ones, [h, w, 4]. They show through wide, soft edges."""
     height, width = sums.shape[:2]
     coarse = downscale(np.asarray(sums, np.float32), (-(-width // _FILL_CELLS), -(-height // _FILL_CELLS)))
-    coarse = cv2.GaussianBlur(coarse, (0, 0), 1.5)
-    return cv2.resize(coarse / coarse[..., 3:], (width, height))
+    spread = cv2.GaussianBlur(coarse, (0, 0), 1.5)
+    return cv2.resize(np.asarray(spread / spread[..., 3:], np.float32), (width, height))
 
 
 def _create_disc(radius: float) -> NDArray[np.float32]:

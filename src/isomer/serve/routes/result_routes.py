@@ -161,7 +161,7 @@ def create_result_router(queue: JobQueue) -> APIRouter:
         job = find(job_id)
         job.check_frame(frame)
         await queue.results.find_folder(job)
-        options = replace(job.complete(queue.options), **{"objects": False} | queue.results.find_uploads(job, values))
+        options = replace(job.complete(queue.options), **queue.results.find_uploads(job, {"objects": False} | values))
         await search(job, options, is_provisional=not wait)
         if wait:
             await queue.editor.wait(job, frame)
