@@ -43,6 +43,11 @@ def test_a_paused_frame_has_the_pixels_of_the_download(browser: Any, address: st
     choose(browser, "background", "file")
     browser.find_element("id", "background-upload").send_keys(str(tmp_path / "photo.png"))
     until(browser, "!document.getElementById('defocus-choice').hidden")
+    set_control(browser, "defocus", 3)
+    browser.find_element("id", "more-formats").click()
+    browser.find_element("xpath", "//*[@id='formats']//button[contains(., 'Green screen')]").click()  # has no defocus
+    until(browser, "document.getElementById('download-progress').hidden")
+    assert "is ready" in browser.find_element("id", "notice").text
     screens = []
     for change in (
         lambda: set_control(browser, "defocus", 6),

@@ -297,7 +297,7 @@ function showState() {
 
   timeline.setCount(frameCount);
   timeline.showMarks({ check: toCheck });
-  bars.show({ corrections: job.corrections, listed: current.listed, shots: objects.shots, frameCount, hides: objects.hides });
+  bars.show({ corrections: job.corrections, listed: current.listed, shots: objects.shots, frameCount });
   showCutouts();
   const [messenger, sticker] = [settings.findMessenger(), findSticker()];
   timeline.showReached(isDone ? (spread?.reached ?? (sticker ? [[sticker.first, sticker.last]] : undefined)) : [[0, job.frames_done - 1]]);
@@ -460,7 +460,8 @@ function followSettings(changes) {
 /** Return the parameters of a result as pairs; its `own` replace those of the settings. */
 function listParameters(format, own) {
   const all = [...settings.downloadParameters(NO_BACKGROUND[format]), ...layers.toParameters()];
-  const isReplaced = (key) => key in own || (own.sticker_for && /^(object_|sticker_side|background|aspect)/.test(key)); // the messenger decides
+  const isOfBackground = (key) => own.background && ["defocus", "blend"].includes(key);
+  const isReplaced = (key) => key in own || isOfBackground(key) || (own.sticker_for && /^(object_|sticker_side|background|aspect)/.test(key)); // the messenger decides
   const chosen = [...all.filter(([key]) => !isReplaced(key)), ...Object.entries(own)].filter(([key]) => format !== "project" || key === "threshold"); // it stores no others
   return [...chosen, ...objects.toParameters(current.history.dropped, $("objects").checked)];
 }
