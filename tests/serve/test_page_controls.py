@@ -91,6 +91,7 @@ def test_soft_edges_of_a_paused_frame_are_those_of_the_download(browser: Any, ad
     open_video(browser, address, encode_images(tmp_path / "blurred.mp4", images))
     choose(browser, "background", "#000000")
     row = [((x + 0.5) / 96, 32.5 / 64) for x in range(96)]
+    until(browser, "document.getElementById('picture').ariaBusy === 'false'")
     clean = read_pixels(browser, row)
     choose(browser, "edges", "matte")
     _, data = min(unzip(download(browser, tmp_path / "downloads", "cutouts").read_bytes()).items())

@@ -89,6 +89,7 @@ def test_layers_are_dragged_and_scaled_and_undo_takes_that_back(
 ) -> None:
     open_video(browser, address, video, "background")
     choose(browser, "background", "#000000")
+    until(browser, IS_CURRENT)
     before = read_pixels(browser, GRID)
     left, top, right, bottom = find_object_box(browser)
     assert (left, top, right, bottom) == pytest.approx((16 / 192, 24 / 128, 168 / 192, 80 / 128), abs=0.025)
@@ -102,6 +103,7 @@ def test_layers_are_dragged_and_scaled_and_undo_takes_that_back(
         browser.find_element("id", "undo").click()
     until(browser, "!document.getElementById('object_place').value")
     until_state(browser)
+    until(browser, IS_CURRENT)
     assert read_pixels(browser, GRID) == before
 
     choose(browser, "purpose", "title")
