@@ -3,9 +3,12 @@
 import cv2
 import numpy as np
 import pytest
+from drawn_objects import RED, MovingBox, render_boxes
 from stand_ins.networks import use_graph
 
+from isomer import segment_video
 from isomer.media import Frame
+from isomer.media.images.files import read_image, write_image
 from isomer.pipeline.edges.edge_refiner import EdgeRefiner
 from isomer.pipeline.edges.specks import cut_streaks, remove_specks
 
@@ -44,6 +47,13 @@ def test_a_speck_takes_its_faint_rim_along_and_nothing_of_the_object_beside_it()
     alpha = draw_body((np.s_[119:124, 200:205], 30), (np.s_[120:123, 201:204], 200))
     remove_specks(alpha, draw_body(), 1)
     np.testing.assert_array_equal(alpha, draw_body())
+
+
+def test_a_strand_that_seems_to_float_stays_in_loose_hair() -> None:
+    strand, crumb = (np.s_[70:72, 210:216], 120), (np.s_[250:252, 210:216], 120)
+    alpha = draw_body(strand, crumb)
+    remove_specks(alpha, draw_body(), 1, is_loose=np.array([[True], [False]]))
+    np.testing.assert_array_equal(alpha, draw_body(strand))
 
 
 def test_an_object_that_is_small_and_unsure_all_over_stays() -> None:
@@ -91,3 +101,19 @@ def test_the_lines_of_a_poster_do_not_show_beside_an_object_of_their_color() -> 
     image[truth > 0] = 45, 40, 40
     alpha = EdgeRefiner("refined")(Frame(0, image, 0, ""), cv2.blur(truth, (5, 5)), np.uint8([[0]])).alpha_values()
     assert not alpha[cv2.distanceTransform(~truth, cv2.DIST_L2, 3) > 8].any()
+
+
+@pytest.mark.heavy
+@pytest.mark.filterwarnings("ignore::UserWarning")
+def test_a_cover_has_the_streaks_that_a_cutout_lacks(color_network, tmp_path) -> None:
+    """The network of this test fills its tiles, which reach 32 pixels beyond a straight outline."""
+    use_graph("edges", lambda inputs: [np.tile(np.float32([1, 0])[:, None, None], (len(inputs["tiles"]), 1, 64, 64))])
+    [(frame, _)] = render_boxes([MovingBox(RED, (150, 90), lambda _: (60, 50))], 1)
+    for index in range(2):
+        write_image(tmp_path / "clip" / f"{index}.png", frame.image)
+    segment_video(tmp_path / "clip", tmp_path / "cutout", formats=["mattes"], tracking=0, detail=0)
+    options = {"formats": ["composites"], "invert": True, "background": "white", "tracking": 0, "detail": 0}
+    segment_video(tmp_path / "clip", tmp_path / "cover", **options)
+    matte, composite = (read_image(min((tmp_path / name).rglob("0*.*"))) for name in ("cutout", "cover"))
+    assert not matte[158:].any()
+    assert composite[168, 100:170].min() > 240
