@@ -49,13 +49,6 @@ def test_a_speck_takes_its_faint_rim_along_and_nothing_of_the_object_beside_it()
     np.testing.assert_array_equal(alpha, draw_body())
 
 
-def test_a_strand_that_seems_to_float_stays_in_loose_hair() -> None:
-    strand, crumb = (np.s_[70:72, 210:216], 120), (np.s_[250:252, 210:216], 120)
-    alpha = draw_body(strand, crumb)
-    remove_specks(alpha, draw_body(), 1, is_loose=np.array([[True], [False]]))
-    np.testing.assert_array_equal(alpha, draw_body(strand))
-
-
 def test_an_object_that_is_small_and_unsure_all_over_stays() -> None:
     bird, crumb = (np.s_[120:123, 240:246], 160), (np.s_[20:22, 40:42], 135)
     alpha = draw_body(bird, crumb, level=0)

@@ -137,19 +137,16 @@ class EdgeRefiner:
         first_hair = np.asarray(cv2.convertScaleAbs(hair, alpha=share), np.uint8)
         grid = self._run(image, values, first_hair, cell, memory, is_generous)
         alpha = enlarge(grid, image)
-        is_loose: Mask | None = None
         if finer < cell and not is_matte:
             hair = hair * _find_loose(grid.alpha)
         if finer < cell and (cells := _find_finer_part(find_outline(grid.alpha > 0.5) & (hair >= min_hair))):
             rows, columns = (slice(side.start * cell, side.stop * cell) for side in cells)
             part, first = image.crop((rows, columns)), alpha[rows, columns]
-            second = self._run(part, first, hair[cells], finer, memory, min_hair=min_hair)
+            second = self._run(part, first, hair[cells], finer, memory, is_generous, min_hair)
             is_near = cv2.resize(1 - second.is_far, part.size, interpolation=cv2.INTER_NEAREST)
             cv2.copyTo(enlarge(second, part), is_near, first)
-            if not is_matte:
-                is_loose = hair >= min_hair
         if not is_generous:
-            remove_specks(alpha, values, cell, is_loose)
+            remove_specks(alpha, values, cell)
         return alpha if is_matte else _keep_drawn_outlines(alpha, values, cell), grid.is_far
 
     def _run(
@@ -159,7 +156,7 @@ class EdgeRefiner:
         hair: Image,
         cell: int,
         memory: EdgeMemory,
-        is_generous: bool = False,
+        is_generous: bool,
         min_hair: int | None = None,
     ) -> Grid:
         """Run the network on a grid; the outline of the map is where it passes 127.5.
@@ -195,7 +192,7 @@ class EdgeRefiner:
         if windows:
             box, min_weight = join_windows(windows), _MIN_FINE_WEIGHT if is_finer else _MIN_WEIGHT
             alpha[box], slope[box], is_far[box] = _join_tiles(windows, outputs, box, alpha[box], min_weight)
-            if not is_generous and not is_finer:
+            if not is_generous:
                 cut_streaks(alpha[box], slope[box], padded[box], hair[box])
             if self.edges != "matte" and not is_finer:
                 clear_haze(alpha[box], slope[box], inputs[box], math.hypot(rows, columns))

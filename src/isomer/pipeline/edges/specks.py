@@ -32,23 +32,19 @@ def cut_streaks(alpha: NDArray[np.float32], slope: NDArray[np.float32], rough: I
     slope *= limit
 
 
-def remove_specks(alpha: Image, values: Image, cell: int, is_loose: Mask | None = None) -> None:
+def remove_specks(alpha: Image, values: Image, cell: int) -> None:
     """Erase the regions of alpha that are not connected to a found cell.
 
     Args:
         alpha: Alpha times 255, uint8 [H, W]; it is changed in place.
         values: Probability map times 255 from which it was estimated, uint8 [h, w] of any size.
         cell: Side in pixels of the cells that are connected; a narrower gap divides nothing.
-        is_loose: Where there is loose hair, bool [h, w] of any size. Its strands only seem to float, so they stay.
     """
     peaks = max_pool(alpha, cell)
     is_visible = peaks >= _VISIBLE
     if label_mask(is_visible)[0] <= 2:  # the background and one region, as in most frames
         return
-    is_found = _find_sure(peaks, values)
-    if is_loose is not None:
-        is_found |= cv2.resize(is_loose.view(np.uint8), peaks.shape[::-1]) > 0
-    is_kept = touched_regions(is_visible, is_found)
+    is_kept = touched_regions(is_visible, _find_sure(peaks, values))
     is_speck = is_visible & ~is_kept
     if not is_speck.any():
         return
