@@ -56,7 +56,8 @@ FLOORS = {
         "davis-train": {"J&F": 89.0},
         "alpha": {"edge": 9.5, "flicker": 10.2},
         "fresh": {"fringe": 30},
-        "hard": {"specks": 6},
+        "hard": {"specks": 6.4},
+        "large": {"specks": 3.5},
         "points": {
             "wrong on held": _WRONG_POINTS["held"],
             "wrong on touching": _WRONG_POINTS["touching"],
@@ -224,6 +225,7 @@ SETS: dict[str, Callable[[Path, list[str], Path], dict[str, float]]] = {
     "reuse": score_reuse,
     "fresh": score_fresh,
     "hard": score_specks,
+    "large": score_specks,
     "points": score_points,
     "clicks": partial(score_corrections, paints=False),
     "painting": partial(score_corrections, paints=True),
