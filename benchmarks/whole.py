@@ -71,6 +71,11 @@ class Difference(NamedTuple):
     extra: Mask
     thickness: float  # diameter of the largest disk in them, as a fraction of the diagonal
 
+    @property
+    def is_flaw(self) -> bool:
+        """Whether the pixels are more than a slightly wrong outline."""
+        return self.thickness > _FLAW
+
 
 class Scores(NamedTuple):
     """Scores of a video, or their means, in percent."""
@@ -153,10 +158,15 @@ def measure_thickness(region: Mask) -> float:
 def compare_with_truth(video: Path, masks: Sequence[Mask]) -> Iterator[tuple[float, Difference]]:
     """Yield J and the wrong pixels of each frame that has a true mask."""
     for path in sorted(video.with_suffix("").glob("*.png")):
-        index, truth = int(path.stem), read_gray(path)
-        missing, extra = (truth == 255) & ~masks[index], (truth == 0) & masks[index]
-        j = 1 - np.count_nonzero(missing | extra) / (np.count_nonzero((truth == 255) | extra) or 1)
-        yield float(j), Difference(index, missing, extra, max(measure_thickness(missing), measure_thickness(extra)))
+        index = int(path.stem)
+        yield compare_frame(index, masks[index], read_gray(path))
+
+
+def compare_frame(index: int, mask: Mask, truth: NDArray[np.uint8]) -> tuple[float, Difference]:
+    """Return J and the wrong pixels of one frame."""
+    missing, extra = (truth == 255) & ~mask, (truth == 0) & mask
+    j = 1 - np.count_nonzero(missing | extra) / (np.count_nonzero((truth == 255) | extra) or 1)
+    return float(j), Difference(index, missing, extra, max(measure_thickness(missing), measure_thickness(extra)))
 
 
 def find_pops(video: Path, masks: Sequence[Mask]) -> Iterator[Difference]:
@@ -183,7 +193,7 @@ def score(video: Path, mattes: Path) -> tuple[Scores, Image]:
     masks = [read_gray(path) > 127 for path in find_mattes(video, mattes)]
     j, errors = zip(*compare_with_truth(video, masks), strict=True)
     pops = list(find_pops(video, masks))
-    flawed = fmean(error.thickness > _FLAW for error in errors)
+    flawed = fmean(error.is_flaw for error in errors)
     scores = Scores(100 * fmean(j), 100 * flawed, 100 * len(pops) / (len(masks) - 1))
 
     shown = [("frame", error) for error in _thickest(errors, _WORST_FRAMES)]

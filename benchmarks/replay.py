@@ -1,0 +1,197 @@
+"""Score the anchors on which the tracker in passes agrees. The networks' answers are stored, so a replay is quick.
+
+    python benchmarks/replay.py SET ... --store FOLDER [--videos NAME ...] [--rule NAME=VALUE ...] [--sheet sheet.jpg]
+
+A set has `NAME.mp4` with true masks in `NAME`, as `whole` does, or `NAME/frames` with `NAME/masks`, as `davis-train`
+does. A video without true masks is only drawn on the sheet. Where few frames have a true mask, the nearest anchors are
+moved to them. The measures are those of `whole.py`, but of SAM 2's masks, without filling and edges. So they compare
+rules with each other, and not with an output of Isomer.
+
+The store has the votes, and each answer of SAM 2 by its input: about 100 MB for a video. A rule takes time only where
+it changes an input. Take a new store after a change of the weights or of the votes.
+"""
+
+import argparse
+import hashlib
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import fields, replace
+from pathlib import Path
+from statistics import fmean
+from typing import Any, NamedTuple
+
+import cv2
+import numpy as np
+import whole
+from numpy.typing import NDArray
+from passes import hold_frames, split_shots
+
+from isomer.flow.network_input import CandidateFrame
+from isomer.flow.warp import resize_map
+from isomer.masks import Logits, Probability
+from isomer.media import Frame, open_frames
+from isomer.media.images.files import read_gray
+from isomer.options import SegmenterOptions
+from isomer.pipeline.maps.main_maps import Voter
+from isomer.pipeline.storage.inputs import fingerprint_frames
+from isomer.pipeline.stream_networks import StreamNetworks
+from isomer.runtime.network import Inputs, NetworkFunction
+from isomer.runtime.networks.sam2 import Sam2
+from isomer.system.files import atomic_path
+from isomer.tracking.agreement import agree
+from isomer.tracking.passes import read_vote, spread_anchors
+from isomer.tracking.references import Finder
+from isomer.tracking.rules import Rules
+
+type Arrays = list[NDArray[Any]]
+
+_TILES, _TILE = 8, (240, 200)  # anchors of a video on the sheet, and their largest size as (width, height)
+_TINT = (200, 0, 200)  # of the background on the sheet
+
+
+class Video(NamedTuple):
+    """The frames of a video, and the files of its true masks by the index of their frame."""
+
+    name: str
+    path: Path
+    truths: dict[int, Path]
+
+
+def find_videos(folder: Path) -> Iterator[Video]:
+    """Yield the videos of a set."""
+    files = [(path.stem, path, path.with_suffix("")) for path in folder.glob("*.mp4")]
+    sequences = [(path.parent.name, path, path.with_name("masks")) for path in folder.glob("*/frames")]
+    for name, path, masks in sorted(files + sequences):
+        yield Video(name, path, {int(mask.stem): mask for mask in masks.glob("*.png")})
+
+
+def recall(file: Path, compute: Callable[[], Arrays]) -> Arrays:
+    """Return the arrays in a file, which are computed if it does not exist yet."""
+    if not file.exists():
+        with atomic_path(file) as temporary, temporary.open("wb") as stream:
+            np.savez(stream, *compute())
+    with np.load(file) as arrays:
+        return list(arrays.values())
+
+
+class StoredSam(Sam2):
+    """SAM 2, whose networks run only on inputs that a folder has no answer for."""
+
+    def __init__(self, store: Path) -> None:
+        super().__init__()
+        self._store = store
+
+    def _get_part(self, part: str, side: int) -> NetworkFunction:
+        network = super()._get_part(part, side)
+
+        def run(inputs: Inputs) -> Arrays:
+            digest = hashlib.sha1(part.encode())
+            for values in inputs.values():
+                digest.update(np.ascontiguousarray(values))
+            return recall(self._store / f"{digest.hexdigest()}.npz", lambda: network(inputs))
+
+        return run
+
+
+def place_anchors(length: int, labelled: Sequence[int], rules: Rules) -> list[int]:
+    """Return the anchors of a shot; if few of its frames have a true mask, all of those are anchors."""
+    anchors = spread_anchors(length, rules)
+    if len(labelled) == length:
+        return anchors
+    nearest = {min(anchors, key=lambda anchor: abs(anchor - position)) for position in labelled}
+    return sorted(set(anchors) - nearest | set(labelled))
+
+
+class Replay:
+    """Runs the agreement of the tracker, with the answers in a store."""
+
+    def __init__(self, store: Path, rules: Rules) -> None:
+        store.mkdir(parents=True, exist_ok=True)
+        self._store, self._rules = store, rules
+        self._networks, self._sam = StreamNetworks(SegmenterOptions()), StoredSam(store)
+
+    def __call__(self, video: Video) -> Iterator[tuple[Frame, Logits]]:
+        """Yield the anchors of a video with the logits of its objects."""
+        key = fingerprint_frames(video.path)
+        for shot in split_shots(self._networks.inputs.list_candidates(open_frames(video.path))):
+            yield from self._replay_shot(shot, key, video)
+
+    def _replay_shot(self, shot: Sequence[CandidateFrame], key: str, video: Video) -> Iterator[tuple[Frame, Logits]]:
+        def propose(position: int) -> Probability:
+            file = self._store / f"{key}-{shot[position].frame.index}.npz"
+            [vote] = recall(file, lambda: [Voter(self._networks)(shot[position], False)])
+            return vote
+
+        finder = Finder(hold_frames(shot), self._sam)
+        labelled = [position for position, candidate in enumerate(shot) if candidate.frame.index in video.truths]
+        positions = place_anchors(len(shot), labelled, self._rules)
+        votes = [read_vote(finder, position, propose, self._rules) for position in positions]
+        for anchor in agree(finder, votes, self._rules):
+            yield shot[anchor.position].frame, anchor.logits
+
+
+def score(video: Video, anchors: Sequence[tuple[Frame, Logits]]) -> tuple[float, float]:
+    """Return J and *flawed* of the anchors that have a true mask, in percent."""
+    overlaps, flaws = [], []
+    for frame, logits in anchors:
+        if frame.index in video.truths:
+            truth = read_gray(video.truths[frame.index])
+            j, error = whole.compare_frame(frame.index, resize_map(logits, *truth.shape) > 0, truth)
+            overlaps.append(j)
+            flaws.append(error.is_flaw)
+    return 100 * fmean(overlaps), 100 * fmean(flaws)
+
+
+def draw_row(video: Video, anchors: Sequence[tuple[Frame, Logits]]) -> whole.Image:
+    """Return some anchors side by side, with a tinted background."""
+    row = np.zeros((_TILE[1], _TILES * _TILE[0], 3), np.uint8)
+    for column, index in enumerate(np.linspace(0, len(anchors) - 1, _TILES).round().astype(int)):
+        frame, logits = anchors[index]
+        tile = whole.fit(cv2.cvtColor(frame.image, cv2.COLOR_RGB2BGR), _TILE)
+        height, width = tile.shape[:2]
+        is_background = resize_map(logits, height, width) <= 0
+        tile[is_background] = 0.3 * tile[is_background] + 0.7 * np.array(_TINT)
+        left = column * _TILE[0]
+        row[:height, left : left + width] = tile
+    return whole.label(row, video.name)
+
+
+def parse_rule(text: str) -> tuple[str, float]:
+    """Return the name and the value of `NAME=VALUE`."""
+    name, _, value = text.partition("=")
+    types = {field.name: field.type for field in fields(Rules)}
+    if name not in types:
+        raise argparse.ArgumentTypeError(f"{name}: no such rule; use one of {', '.join(types)}")
+    return name, types[name](value)
+
+
+def main(argv: Sequence[str] | None = None) -> None:
+    """Print a row for each video with true masks, and the means of each set."""
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("sets", type=Path, nargs="+", metavar="SET", help="folders of videos")
+    parser.add_argument("--store", type=Path, required=True, metavar="FOLDER", help="where the answers are kept")
+    parser.add_argument("--videos", nargs="+", metavar="NAME", help="replay only these")
+    parser.add_argument("--rule", type=parse_rule, action="append", default=[], metavar="NAME=VALUE", help="change it")
+    parser.add_argument("--sheet", type=Path, metavar="FILE", help="draw some anchors of each video")
+    arguments = parser.parse_args(argv)
+
+    replay, rows = Replay(arguments.store, replace(Rules(), **dict(arguments.rule))), []
+    print("| video | J | flawed |\n| --- | --- | --- |")
+    for folder in arguments.sets:
+        scores = []
+        for video in find_videos(folder):
+            if arguments.videos and video.name not in arguments.videos:
+                continue
+            anchors = list(replay(video))
+            if arguments.sheet:
+                rows.append(draw_row(video, anchors))
+            if video.truths:
+                scores.append(score(video, anchors))
+                print("| {} | {:.1f} | {:.0f} |".format(video.name, *scores[-1]), flush=True)
+        if scores:
+            print("| **{}** | {:.2f} | {:.1f} |".format(folder.name, *np.mean(scores, 0)), flush=True)
+    if rows:
+        cv2.imwrite(str(arguments.sheet), np.vstack(rows))
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,85 @@
+"""The tracker in passes, with SAM 2 itself. The votes are the true masks, with the mistakes that a test names."""
+
+import numpy as np
+import pytest
+from drawn_objects import BLUE, RED, MovingBox, render_boxes
+
+from isomer.flow.frame_window import HeldFrames
+from isomer.masks import iou
+from isomer.media import Frame
+from isomer.runtime import Runtime
+from isomer.runtime.networks.sam2 import load_sam2
+from isomer.tracking.passes import spread_anchors, track_shot
+from isomer.tracking.references import Finder
+from isomer.tracking.rules import Rules
+
+HOST = MovingBox(RED, (90, 110), lambda index: (30 + index, 40))
+LENGTH = 14  # five anchors: 0, 3, 6, 10 and 13
+
+
+def track(images, votes):
+    """Return the masks of the key frames by position."""
+    frames = HeldFrames(cached_frames=len(images))
+    for position, image in enumerate(images):
+        frames.add(position, Frame(position, image, position / 24, str(position)))
+    finder = Finder(frames, load_sam2(Runtime()))
+    keys = track_shot(finder, len(images), lambda position: votes[position].astype(np.float32))
+    return {key.position: key.mask for key in keys}
+
+
+def render(*boxes, length=LENGTH):
+    frames, labels = zip(*render_boxes(boxes, length), strict=True)
+    return [frame.image for frame in frames], np.array(labels)
+
+
+def find_worst_overlap(masks, truths):
+    assert {0, len(truths) - 1} <= masks.keys()
+    return min(iou(mask, truths[position]) for position, mask in masks.items())
+
+
+@pytest.mark.parametrize("length", [1, 2, 3, 9, 30, 170, 171, 18_000])
+def test_anchors_span_a_shot_without_a_long_gap(length):
+    anchors = spread_anchors(length, Rules())
+    assert (anchors[0], anchors[-1]) == (0, length - 1)
+    assert all(0 < gap <= 24 for gap in np.diff(anchors))
+    assert len(anchors) <= max(8, length / 24 + 2)
+
+
+def test_a_single_frame_is_drawn_from_its_own_vote():
+    images, labels = render(HOST, length=1)
+    assert find_worst_overlap(track(images, labels > 0), labels > 0) > 0.9
+
+
+def test_blank_frames_have_no_object_whatever_the_votes_show():
+    images = [np.zeros((96, 160, 3), np.uint8)] * 3
+    masks = track(images, np.ones((3, 96, 160), bool))
+    assert list(masks) == [0, 2]
+    assert not np.any(list(masks.values()))
+
+
+@pytest.mark.heavy
+def test_the_other_frames_outvote_a_wrong_one():
+    images, labels = render(HOST)
+    votes = labels > 0
+    votes[0, 95:] = False  # the lower half of the object
+    votes[6, 60:130, 120:170] = True  # the background beside it
+    assert find_worst_overlap(track(images, votes), labels > 0) > 0.9
+
+
+@pytest.mark.heavy
+@pytest.mark.parametrize("direction", [1, -1], ids=["comes", "leaves"])
+def test_a_guest_is_there_exactly_while_in_view(direction):
+    guest = MovingBox(BLUE, (70, 100), lambda index: (330 - 30 * (index - 9), 50) if index > 10 else None)
+    images, labels = render(HOST, guest)
+    images, truths = images[::direction], labels[::direction] > 0
+    assert find_worst_overlap(track(images, truths), truths) > 0.85
+
+
+@pytest.mark.heavy
+@pytest.mark.parametrize(("speed", "is_taken"), [(0, False), (4, True)], ids=["rests", "moves"])
+def test_a_thing_in_half_of_the_votes_is_taken_or_left_for_the_whole_shot(speed, is_taken):
+    images, labels = render(HOST, MovingBox(BLUE, (60, 70), lambda index: (235 - speed * index, 60)))
+    votes = labels > 0
+    votes[[0, 13]] = labels[[0, 13]] == 1
+    truths = labels > 0 if is_taken else labels == 1
+    assert find_worst_overlap(track(images, votes), truths) > 0.9
