@@ -6,7 +6,7 @@ DATA has the folders `whole`, `everyday`, `davis-dev`, `video/davis-train`, `alp
 and `clips`.
 A score holds if it is worse than its floor by at most 0.5, or by 3 in *flawed* and *held*. The harm of corrections,
 the number of unsteady videos and the lag of `best` have no tolerance.
-With `--against`, the command of an installation of version 0.7.0, the limits on processor time are checked too, as the
+With `--against`, the command of an installation of version 0.8.0, the limits on processor time are checked too, as the
 set `time`; that needs `ffmpeg`. The exit code is 1 if a floor or a limit is broken.
 """
 
@@ -83,8 +83,8 @@ FLOORS = {
 }
 """Scores in percent, by quality, set and measure. Raise one whenever a release is clearly better."""
 
-TIME_LIMITS = {quality: {"whole": 1.05, "presenter": 1.05} for quality in QUALITIES}
-"""Processor time as a multiple of that of 0.7.0, by quality and job. The presenter is in HD, over a photograph."""
+TIME_LIMITS = {quality: {"whole": 1.0, "presenter": 1.0} for quality in QUALITIES}
+"""Processor time as a multiple of that of 0.8.0, by quality and job. The presenter is in HD, over a photograph."""
 
 _FURTHER_OPTIONS = {("best", "alpha"): ["--edges", "matte"]}  # by quality and set
 _HIGHER_IS_BETTER = ("J", "J&F", "held")
@@ -307,7 +307,7 @@ def check_input(data: Path, qualities: Sequence[str], sets: Sequence[str], other
     if "time" in sets:
         if not other or not shutil.which(other[0]):
             raise InputError(
-                "--against: no such command; give that of an installation of 0.7.0, such as old/bin/isomer"
+                "--against: no such command; give that of an installation of 0.8.0, such as old/bin/isomer"
             )
         names += [name for quality in qualities for name in TIME_LIMITS[quality]]
     if not names:
@@ -325,7 +325,7 @@ def main(argv: Sequence[str] | None = None) -> int:
     parser.add_argument("data", type=Path, help="folder of the sets")
     parser.add_argument("--qualities", nargs="+", choices=QUALITIES, default=list(QUALITIES), help="check only these")
     parser.add_argument("--sets", nargs="+", choices=[*SETS, "time"], help="check only these")
-    parser.add_argument("--against", type=shlex.split, default=[], metavar="COMMAND", help="`isomer` of version 0.7.0")
+    parser.add_argument("--against", type=shlex.split, default=[], metavar="COMMAND", help="`isomer` of version 0.8.0")
     parser.add_argument("--outputs", type=Path, metavar="FOLDER", help="keep mattes and maps here, and reuse them")
     arguments = parser.parse_args(argv)
     sets = arguments.sets or [*SETS, *(["time"] if arguments.against else [])]
