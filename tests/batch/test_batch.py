@@ -436,7 +436,7 @@ def test_batch_survives_a_bad_video_and_a_killed_worker_and_resumes(
     assert main([*command, "--json"]) == 0
     manifest = str(out / "manifest.json")
     assert json.loads(capsys.readouterr().out) == {
-        "done": 0, "failed": 0, "skipped": 3, "frames": 0, "manifest": manifest,
+        "done": 0, "failed": 0, "skipped": 3, "damaged": 0, "frames": 0, "manifest": manifest,
     }  # fmt: skip
     assert main([*command, "--key-interval", "3"]) == 2
     assert "contains a batch with --key-interval 48, not 3" in capsys.readouterr().err
