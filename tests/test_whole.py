@@ -249,9 +249,9 @@ def test_davis_train_is_scored_on_its_frames_and_masks(tmp_path, capsys) -> None
 @pytest.mark.parametrize(
     ("quality", "seconds", "jobs", "code"),
     [
-        ("default", 10.4, ["whole", "presenter"], 0),
-        ("default", 10.6, ["whole", "presenter"], 1),
-        ("best", 10.6, ["whole", "presenter"], 1),
+        ("default", 9.9, ["whole", "presenter"], 0),
+        ("default", 10.1, ["whole", "presenter"], 1),
+        ("best", 10.1, ["whole", "presenter"], 1),
     ],
 )
 def test_time_is_compared_in_turn_with_another_version(tmp_path, capsys, quality, seconds, jobs, code) -> None:
