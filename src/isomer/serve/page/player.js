@@ -404,7 +404,8 @@ function click(point) {
   const { job, preview, edits } = current;
   const clicked = describeClick(point);
   if (!changesPart(clicked) && job.state !== "done") return showNotice("This tool works when all frames are done.");
-  const isDouble = edits.pending.some(({ frame, add, remove }) => frame === clicked.frame && `${add ?? remove}` === `${point}`);
+  const pointsOf = (correction) => (changesPart(clicked) ? correction[clicked.tool] : (correction.add ?? correction.remove));
+  const isDouble = edits.pending.some((correction) => correction.frame === clicked.frame && `${pointsOf(correction)}` === `${point}`);
   if (!isDouble) edits.click(clicked);
   preview.seek(preview.index);
 }
