@@ -5,7 +5,7 @@ from dataclasses import dataclass
 
 @dataclass(frozen=True)
 class Rules:
-    """Each number has one meaning, and benchmarks/README.md shows what it earns."""
+    """Each number has one meaning. benchmarks/README.md shows what some of them earn."""
 
     # anchors that a shot gets if it is long enough, and their least and largest distance in frames
     anchors: int = 8
