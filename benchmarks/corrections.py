@@ -26,6 +26,7 @@ import cv2
 import numpy as np
 
 from isomer import Session
+from isomer.corrections.applying import CorrectionWarning
 from isomer.datasets.layouts import find_frame_folders, find_mask_files
 from isomer.masks import Mask, create_disc, touched_regions
 from isomer.media import FrameSource, open_frames
@@ -35,8 +36,7 @@ from isomer.media.reading.sampling import select_frames
 from isomer.objects.corrections import Correction
 from isomer.options import VideoOptions
 from isomer.pipeline import create_results, read_results
-from isomer.pipeline.editing.applying import CorrectionWarning
-from isomer.pipeline.results import Results
+from isomer.storage import Results
 
 SEQUENCES = [
     "bmx-bumps",

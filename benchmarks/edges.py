@@ -28,11 +28,11 @@ import numpy as np
 from numpy.typing import NDArray
 
 from isomer.cli.main import main as run_command
+from isomer.edges.edge_refiner import EdgeRefiner
 from isomer.errors import InputError
 from isomer.media import Frame, open_frames
 from isomer.media.images.files import read_gray, read_image
 from isomer.options import EDGES
-from isomer.pipeline.edges.edge_refiner import EdgeRefiner
 
 Image = NDArray[np.uint8]
 Method = Callable[[Path], Iterator[Image]]

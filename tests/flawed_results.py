@@ -13,8 +13,8 @@ from isomer.media.images.files import write_image
 from isomer.objects.tracked_object import FrameTime, objects_in
 from isomer.objects.video_objects import VideoObjects
 from isomer.options import VideoOptions
-from isomer.pipeline.results import Results
-from isomer.pipeline.results.project import save_project
+from isomer.storage import Results
+from isomer.storage.project import save_project
 
 COUNT = 8
 BODY, NEIGHBOR, PAW, SHADOW = 1, 2, 3, 4

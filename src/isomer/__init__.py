@@ -9,13 +9,13 @@ from importlib import import_module
 from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
+    from isomer.corrections.session import Session
     from isomer.evaluate import evaluate_vsod, evaluate_zvos
     from isomer.flow import FlowEstimator
     from isomer.media import SegmentedFrame, open_frames
     from isomer.model.checkpoint import load_checkpoint
     from isomer.model.zoo import create_model, list_models
     from isomer.pipeline import Segmenter, segment_video
-    from isomer.pipeline.editing.session import Session
 
 __version__ = "0.8.0"
 
@@ -38,7 +38,7 @@ _MODULES = {
     "FlowEstimator": "isomer.flow",
     "SegmentedFrame": "isomer.media",
     "Segmenter": "isomer.pipeline",
-    "Session": "isomer.pipeline.editing.session",
+    "Session": "isomer.corrections.session",
     "create_model": "isomer.model.zoo",
     "evaluate_vsod": "isomer.evaluate",
     "evaluate_zvos": "isomer.evaluate",

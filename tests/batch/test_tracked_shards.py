@@ -16,8 +16,8 @@ from isomer.batch.options import BatchOptions
 from isomer.batch.shards import Shard, split
 from isomer.batch.worker import BatchWorker
 from isomer.pipeline.map_task import MapTask
-from isomer.pipeline.results import Results
 from isomer.pipeline.storage.stored_parts import list_parts
+from isomer.storage import Results
 
 INTERVAL = 144
 

@@ -14,7 +14,7 @@ from isomer.errors import InputError
 from isomer.media.images.files import read_image
 from isomer.objects.corrections import Correction
 from isomer.pipeline import add_corrections, open_project
-from isomer.pipeline.results.project import find_video, lock_project, read_project
+from isomer.storage.project import find_video, lock_project, read_project
 
 ADD_PAW, REMOVE_SHADOW = "--add 84,155@3", "--remove 48,67@5"
 PROJECT = Path("clip.isomer.json")

@@ -15,11 +15,11 @@ from isomer.datasets.layouts import find_sequences
 from isomer.errors import InputError
 from isomer.options.output_settings import resume_options
 from isomer.pipeline.dataset import read_settings as read_predictions
-from isomer.pipeline.results import Results
-from isomer.pipeline.results.project import read_project
 from isomer.serve.job_store import JobStore
 from isomer.serve.jobs import read_job
 from isomer.serve.options import Limits
+from isomer.storage import Results
+from isomer.storage.project import read_project
 from isomer.system import stored_formats as formats
 from isomer.system.stored_formats import BATCH_MANIFEST
 

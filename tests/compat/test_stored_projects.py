@@ -16,7 +16,7 @@ from stand_ins.work import forbid_work
 from isomer.masks import iou
 from isomer.objects.corrections import Correction, Stroke
 from isomer.pipeline import add_corrections, open_project, segment_video
-from isomer.pipeline.results.project import read_project
+from isomer.storage.project import read_project
 
 STORED = Path(__file__).with_name("stored")
 FORMAT_2 = sorted(path.relative_to(STORED).as_posix() for path in STORED.glob("r[4-8]/**/*.isomer.json"))

@@ -7,9 +7,9 @@ import av
 import numpy as np
 import pytest
 
+from isomer.corrections.parser import parse_corrections, parse_limits
 from isomer.errors import InputError
 from isomer.media import open_frames
-from isomer.objects.correction_parser import parse_corrections, parse_limits
 from isomer.objects.tracked_object import FrameTime
 from isomer.objects.video_objects import position_of
 from isomer.options.object_selector import parse_time

@@ -11,6 +11,7 @@ from stand_ins.networks import lose_detector, unload_networks_of_server, use_det
 
 from isomer import segment_video
 from isomer.cli.main import main
+from isomer.corrections.history import add_patch, begin_step, commit_steps
 from isomer.errors import InputError
 from isomer.media.images.files import read_image, write_image
 from isomer.objects.corrections import Correction
@@ -19,15 +20,14 @@ from isomer.objects.tracked_object import FrameTime, objects_in
 from isomer.objects.video_objects import VideoObjects
 from isomer.options import VideoOptions
 from isomer.pipeline.hiding.objects import HiddenObjects
-from isomer.pipeline.results.history import add_patch, begin_step, commit_steps
-from isomer.pipeline.results.job import job_results
-from isomer.pipeline.results.patch import Patch
-from isomer.pipeline.results.results import Origin, Results
 from isomer.runtime.networks.detector import Detection
 from isomer.serve.options import Limits
 from isomer.serve.workers import frame_tasks, tasks
 from isomer.serve.workers.result_tasks import ResultRequest, write_result
 from isomer.serve.workers.search import needs_search
+from isomer.storage.job import job_results
+from isomer.storage.patch import Patch
+from isomer.storage.results import Origin, Results
 
 YELLOW, CYAN = (220, 210, 10), (20, 200, 200)
 BOXES = [

@@ -19,7 +19,7 @@ from isomer.media import open_frames
 from isomer.media.images.files import read_gray, write_image
 from isomer.options import VideoOptions
 from isomer.pipeline import find_objects, open_project
-from isomer.pipeline.results.project import read_project
+from isomer.storage.project import read_project
 
 # The second box is small, far from the first, and so pale that the backend is uncertain of it.
 BOXES = [MovingBox(RED, (90, 90), lambda n: (20 + 2 * n, 10)), MovingBox((190, 97, 97), (30, 30), lambda n: (260, 140))]

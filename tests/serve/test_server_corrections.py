@@ -29,12 +29,12 @@ from stand_ins.limits import set_limits
 
 from isomer.media.images.files import encode_image
 from isomer.pipeline import segment_video
-from isomer.pipeline.results import Results
-from isomer.pipeline.results.job import job_results
-from isomer.pipeline.results.project import read_project
 from isomer.pipeline.storage.store import open_session
 from isomer.serve.jobs import SCRATCH
 from isomer.serve.routes.corrections import CorrectionRequest
+from isomer.storage import Results
+from isomer.storage.job import job_results
+from isomer.storage.project import read_project
 
 LENGTH, FRAME = 16, 13
 POINT = 72 / 96, 32 / 64  # center of the square in that frame

@@ -11,7 +11,7 @@ from stand_ins import workers
 
 from isomer import segment_video
 from isomer.pipeline import open_project
-from isomer.pipeline.results.project import read_project
+from isomer.storage.project import read_project
 
 CLICK = {"frame": 1, "remove": [[0.79, 0.36]]}  # on the right square
 

@@ -14,12 +14,12 @@ from stand_ins.workers import segment_bright
 
 from isomer.masks import iou
 from isomer.options import VideoOptions
-from isomer.pipeline.results import Results
-from isomer.pipeline.results.job import job_results
 from isomer.pipeline.storage.store import open_session
 from isomer.serve.jobs import read_job
 from isomer.serve.options import Limits
 from isomer.serve.workers import tasks
+from isomer.storage import Results
+from isomer.storage.job import job_results
 
 STORED = Path(__file__).parents[1] / "compat/stored"
 FORMAT_2 = sorted(

@@ -19,7 +19,7 @@ _CONSTANTS = {
     "outline_rounds": "isomer.objects.tracking.voted._ROUNDS",
     "frames_that_place_a_title": "isomer.media.writing.title_pass._MAX_SAMPLES",
     "edge_color_cells": "isomer.media.drawing.foreground._CELLS",
-    "loose_hair_fraction": "isomer.pipeline.edges.edge_refiner._MIN_LOOSE",
+    "loose_hair_fraction": "isomer.edges.edge_refiner._MIN_LOOSE",
     "published_input_side": "isomer.pipeline.published.SIZE",
     # Seconds
     "progress_line_seconds": "isomer.system.progress.LINE_INTERVAL",

@@ -124,7 +124,7 @@ def keep_every_region() -> None:
 def keep_maps_unrounded() -> None:
     """Let segmenters yield their maps without rounding to 8 bits."""
     replace_in_place("isomer.pipeline.maps.interpolated_frames.probability_to_uint8", lambda values: values)
-    replace_in_place("isomer.pipeline.edges.edge_refiner.probability_from_uint8", lambda values: values)
+    replace_in_place("isomer.edges.edge_refiner.probability_from_uint8", lambda values: values)
 
 
 def fade_edges_in(window: tuple[slice, slice]) -> None:
@@ -135,7 +135,7 @@ def fade_edges_in(window: tuple[slice, slice]) -> None:
         alpha[window] //= 3
         return alpha, is_far
 
-    wrap("isomer.pipeline.edges.edge_refiner.EdgeRefiner._estimate", estimate_and_fade)
+    wrap("isomer.edges.edge_refiner.EdgeRefiner._estimate", estimate_and_fade)
 
 
 def keep_edge_colors() -> None:

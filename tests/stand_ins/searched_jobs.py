@@ -6,13 +6,13 @@ import numpy as np
 
 from isomer.media import Frame
 from isomer.options import VideoOptions
-from isomer.pipeline.results.results import Origin, Results
 from isomer.pipeline.storage.store import Store
 from isomer.serve.options import Limits
 from isomer.serve.workers import tasks
 from isomer.serve.workers.source import open_upload
 from isomer.serve.workers.tasks import JobFields
 from isomer.serve.workers.worker_process import Report
+from isomer.storage.results import Origin, Results
 from stand_ins.workers import Values, _find_bright, _Segmenter
 
 

@@ -92,10 +92,10 @@ def doubt_every_meaning() -> None:
 
 def find_stroke_at(shape: np.ndarray) -> None:
     """Let the search for a painted shape succeed at one place in every frame."""
-    answer("isomer.pipeline.editing.rigid_shape.RigidShape.find", shape)
+    answer("isomer.corrections.rigid_shape.RigidShape.find", shape)
 
 
 def let_colors_tell_nothing() -> None:
     """Let the colors of all pixels speak a little for a correction, and none more than another."""
-    name = "isomer.pipeline.editing.color_evidence.ColorModel.weigh"
+    name = "isomer.corrections.color_evidence.ColorModel.weigh"
     replace(name, lambda _, image, shape: np.full(shape, 0.1, np.float32))

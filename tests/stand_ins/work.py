@@ -16,7 +16,7 @@ _STAGES = {
     "segmenting": "isomer.pipeline.frames.video_threads.VideoThreads.__init__",
     "running the main network": "isomer.pipeline.maps.inference.BatchRunner.predict",
     "running DINOv2": "isomer.runtime.backends.shared_dinov2.FrameFeatures.__call__",
-    "estimating edges": "isomer.pipeline.edges.edge_refiner.EdgeRefiner._estimate",
+    "estimating edges": "isomer.edges.edge_refiner.EdgeRefiner._estimate",
     "reading an image": "isomer.media.images.files.read_image",
     "decoding a packet": "isomer.media.reading.video.VideoSource._decode_packet",
     "converting a frame to RGB": "isomer.media.images.decoded.YUVImage.compute",
@@ -49,14 +49,12 @@ def count_work(stage: str) -> list[None]:
 
 def record_refined_frames() -> list[int]:
     """Return a list that gets the index of each frame whose edges are computed."""
-    return record("isomer.pipeline.edges.edge_refiner.EdgeRefiner._refine", lambda _, frame, *__: frame.index)
+    return record("isomer.edges.edge_refiner.EdgeRefiner._refine", lambda _, frame, *__: frame.index)
 
 
 def record_edge_runtimes() -> list[Any]:
     """Return a list that gets the runtime of each stage that draws edges."""
-    return record(
-        "isomer.pipeline.edges.edge_refiner.EdgeRefiner.__init__", lambda _, edges, runtime, *__, **___: runtime
-    )
+    return record("isomer.edges.edge_refiner.EdgeRefiner.__init__", lambda _, edges, runtime, *__, **___: runtime)
 
 
 def record_parked_sizes() -> set[tuple[int, int]]:

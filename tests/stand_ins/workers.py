@@ -12,6 +12,9 @@ import numpy as np
 from numpy.typing import NDArray
 
 from isomer import Session
+from isomer.corrections.history import begin_step, commit_steps
+from isomer.corrections.painting import is_painted, read_painted
+from isomer.corrections.spreading import list_range
 from isomer.errors import InputError
 from isomer.flow.backward import add_backward_flow
 from isomer.masks import Mask
@@ -22,19 +25,16 @@ from isomer.objects.corrections import Correction
 from isomer.objects.frame_maps import FrameMaps
 from isomer.objects.geometry import cell_at, draw_box
 from isomer.options import VideoOptions
-from isomer.pipeline.editing.painting import is_painted, read_painted
-from isomer.pipeline.editing.spreading import list_range
 from isomer.pipeline.map_task import MapTask
-from isomer.pipeline.results import Results, Step
-from isomer.pipeline.results.history import begin_step, commit_steps
-from isomer.pipeline.results.job import job_results
-from isomer.pipeline.results.patch import Patch
 from isomer.pipeline.storage.store import open_session
 from isomer.serve.options import Limits
 from isomer.serve.workers import tasks
 from isomer.serve.workers.result_tasks import ResultRequest, write_result
 from isomer.serve.workers.tasks import JobFields
 from isomer.serve.workers.worker_process import Report
+from isomer.storage import Results, Step
+from isomer.storage.job import job_results
+from isomer.storage.patch import Patch
 from stand_ins.color_sam import ColorSam
 from stand_ins.networks import let_search_choose, use_tracker
 

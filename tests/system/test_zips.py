@@ -3,7 +3,7 @@
 import zipfile
 from contextlib import suppress
 
-from isomer.pipeline.results.result_files import DAMAGE
+from isomer.storage.result_files import DAMAGE
 from isomer.system.zips import open_zip
 
 FILES = {"maps/00000.png": b"first", "maps/00001.png": b"second", "an-entry-of-64.png": b"third", "last": b"fourth"}

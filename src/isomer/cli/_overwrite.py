@@ -51,7 +51,7 @@ def _find_question(output: Path, formats: Sequence[str]) -> str:
     """Return what to ask about an output, or nothing if it replaces no file of the user."""
     from isomer.media import OUTPUT_FORMATS
     from isomer.media.writing.own_files import find_other_file
-    from isomer.pipeline.results.project import has_corrections, is_project
+    from isomer.storage.project import has_corrections, is_project
 
     if is_project(output) and has_corrections(output):  # a yes would not erase them; only --overwrite does
         return ""

@@ -49,7 +49,7 @@ def run(arguments: argparse.Namespace) -> int:
     from isomer.errors import InputError
     from isomer.media.convert import convert_masks
     from isomer.pipeline.projects import create_project_from_masks
-    from isomer.pipeline.results.project import is_project
+    from isomer.storage.project import is_project
     from isomer.system.replacing import allow_overwriting
 
     out = arguments.out

@@ -33,7 +33,7 @@ if TYPE_CHECKING:
     from numpy.typing import NDArray
 
     from isomer.objects.corrections import Correction
-    from isomer.pipeline.results.project import Project
+    from isomer.storage.project import Project
 
 _MARKS = "add", "remove", "box", "mask", "redraw"  # the options that make new corrections
 
@@ -77,7 +77,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 def run(arguments: argparse.Namespace) -> int:
     """Change the corrections of the project file, and say which frames they reach."""
     from isomer.media.writing.sheets import open_sheet
-    from isomer.pipeline.results.project import lock_project
+    from isomer.storage.project import lock_project
     from isomer.system.replacing import allow_overwriting
 
     path = _find_project(arguments)
@@ -137,7 +137,7 @@ def _print_outcome(arguments: argparse.Namespace, path: Path, outcome: _Outcome)
 
 
 def _find_project(arguments: argparse.Namespace) -> Path:
-    from isomer.pipeline.results.project import is_project, project_beside
+    from isomer.storage.project import is_project, project_beside
 
     path = local_path(arguments.project)
     return path if is_project(path) or path.suffix == ".json" else project_beside(path)
@@ -146,8 +146,8 @@ def _find_project(arguments: argparse.Namespace) -> Path:
 def _read_or_create(arguments: argparse.Namespace, path: Path, options: VideoOptions) -> Project:
     """Return the project at a path. If the input is a video that has none yet, it is segmented first."""
     from isomer.pipeline import find_objects
-    from isomer.pipeline.results.project import find_video, read_project
-    from isomer.pipeline.results.project_video import is_same_video
+    from isomer.storage.project import find_video, read_project
+    from isomer.storage.project_video import is_same_video
 
     video = local_path(arguments.project)
     if video == path:
@@ -175,10 +175,10 @@ def _has_marks(arguments: argparse.Namespace) -> bool:
 
 def _change(arguments: argparse.Namespace, path: Path, project: Project, options: VideoOptions) -> set[int]:
     """Change the corrections of a project; return the numbers of those that the arguments give or limit."""
+    from isomer.corrections.parser import apply_limits, parse_corrections, parse_limits
     from isomer.media import open_frames
-    from isomer.objects.correction_parser import apply_limits, parse_corrections, parse_limits
     from isomer.pipeline import add_corrections
-    from isomer.pipeline.results.project import find_video
+    from isomer.storage.project import find_video
 
     source = open_frames(find_video(path, project), options.max_pixels, fps=project.options.fps)
     limits = parse_limits(project.frame_times, source, start=arguments.start, end=arguments.end)
@@ -206,8 +206,8 @@ def _change(arguments: argparse.Namespace, path: Path, project: Project, options
 
 def _list_corrections(path: Path, options: VideoOptions) -> list[dict[str, Any]]:
     """Return the corrections of a project as `--json` prints them."""
+    from isomer.corrections.history import list_changed_frames
     from isomer.pipeline import open_project
-    from isomer.pipeline.results.history import list_changed_frames
 
     with open_project(path, options) as opened:
         results, size = opened.results, opened.project.size

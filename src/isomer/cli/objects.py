@@ -38,7 +38,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 def run(arguments: argparse.Namespace) -> int:
     """Find the objects and print a table of them."""
     from isomer.pipeline import find_objects
-    from isomer.pipeline.results.project import is_project
+    from isomer.storage.project import is_project
     from isomer.system.replacing import allow_overwriting
 
     options = parse_options(VideoOptions, arguments)

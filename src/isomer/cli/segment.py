@@ -81,7 +81,7 @@ def run(arguments: argparse.Namespace) -> int:
 def _print_remedies(arguments: argparse.Namespace, options: VideoOptions) -> None:
     """Print what helps most against wrong masks, of the options that this run allows and has not used."""
     from isomer.media.reading.pipe import is_input_pipe
-    from isomer.pipeline.results.project import is_project
+    from isomer.storage.project import is_project
 
     if is_project(arguments.input) or not (arguments.at or options.uses_detector or is_input_pipe(arguments.input)):
         print_next_step(arguments, "parts missing? click them", "isomer", "correct", arguments.input, "--add", "X,Y@T")

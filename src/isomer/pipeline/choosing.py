@@ -17,10 +17,10 @@ from isomer.objects.tracked_object import FrameTime
 from isomer.options import VideoOptions
 from isomer.options.object_names import find_name
 from isomer.options.object_selector import list_names
-from isomer.pipeline.editing.shots import list_shots, read_images
 from isomer.pipeline.frames.checked_frames import CheckedFrames, validate_frames
 from isomer.runtime import Runtime
 from isomer.runtime.networks.detector import load_detector
+from isomer.storage.shots import list_shots, read_images
 from isomer.system.steps import SEARCHING, advance
 
 _SAMPLING = {"fast": (TRACKING.look_ahead, 1)}  # from further away, the tracker could not trace an object back

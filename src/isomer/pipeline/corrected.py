@@ -7,18 +7,18 @@ from dataclasses import replace
 from functools import partial
 from pathlib import Path
 
+from isomer.corrections.history import turn_into_patches
 from isomer.errors import ArgumentError
 from isomer.media import Frame, FrameSource, OutputFormat
 from isomer.media.reading.pipe import is_input_pipe
 from isomer.media.writing.frames import FrameCount
 from isomer.options import VideoOptions
 from isomer.pipeline.projects import check_options, open_project, write_project
-from isomer.pipeline.results import Results
-from isomer.pipeline.results.history import turn_into_patches
-from isomer.pipeline.results.project import find_video, has_corrections, project_beside, read_project
-from isomer.pipeline.results.project_video import is_same_video
 from isomer.pipeline.storage.store import finish_tracking, open_session
 from isomer.pipeline.writing import segment_to_outputs
+from isomer.storage import Results
+from isomer.storage.project import find_video, has_corrections, project_beside, read_project
+from isomer.storage.project_video import is_same_video
 
 _log = logging.getLogger(__name__)
 

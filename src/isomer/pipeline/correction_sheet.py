@@ -6,13 +6,13 @@ import cv2
 import numpy as np
 from numpy.typing import NDArray
 
+from isomer.corrections.parts import surround
 from isomer.masks import Mask
 from isomer.media import Frame, SegmentedFrame
 from isomer.objects.contact_sheet import draw_text_row, write_text
 from isomer.options import VideoOptions
-from isomer.pipeline.editing.parts import surround
 from isomer.pipeline.outputs import refine_results
-from isomer.pipeline.results import Results
+from isomer.storage import Results
 
 _MAX_FRAMES = 120  # on a sheet; of more, it has evenly spaced ones
 _COLUMNS = 4  # pairs of pictures side by side

@@ -6,6 +6,7 @@ from functools import partial
 import cv2
 import numpy as np
 
+from isomer.corrections.object_tracker import WholeObjectTracker
 from isomer.flow.shot import Shot
 from isomer.flow.warp import resize_map
 from isomer.masks import WHOLE, Probability, Window, probability_from_uint8, probability_to_uint8
@@ -19,12 +20,11 @@ from isomer.objects.geometry import coverage
 from isomer.objects.rules import RULES
 from isomer.objects.tracking.named import ChosenPoint
 from isomer.options import VideoOptions
-from isomer.pipeline.editing.object_tracker import WholeObjectTracker
-from isomer.pipeline.editing.shots import read_images
 from isomer.pipeline.frames.checked_frames import CheckedFrames
-from isomer.pipeline.results import Results
 from isomer.runtime import Runtime
 from isomer.runtime.networks.sam2 import load_sam2
+from isomer.storage import Results
+from isomer.storage.shots import read_images
 
 _HAIR_REACH = 2  # pixels of a map of hair over which an object's own values spread beyond its outline
 

@@ -9,6 +9,8 @@ from functools import partial
 from itertools import islice
 from pathlib import Path
 
+from isomer.corrections.patched_edges import PatchedEdges
+from isomer.edges.edge_refiner import EdgeRefiner
 from isomer.errors import ArgumentWarning
 from isomer.flow import ANCHOR_INTERVAL
 from isomer.media import Frame, FrameSource, OutputFormat, RenderOptions, SegmentedFrame
@@ -19,19 +21,17 @@ from isomer.media.writing.frames import FrameCount, warn_if_empty, write_all
 from isomer.objects.tracked_object import LazyMaps, MapSequence
 from isomer.objects.video_objects import VideoObjects
 from isomer.options import VideoOptions
-from isomer.pipeline.edges.edge_refiner import EdgeRefiner
-from isomer.pipeline.edges.patched_edges import PatchedEdges
 from isomer.pipeline.hiding.checks import check_hidden
 from isomer.pipeline.hiding.objects import HiddenObjects, view_results
 from isomer.pipeline.hiding.search import add_search
 from isomer.pipeline.points import Location
-from isomer.pipeline.results import Results
 from isomer.pipeline.selection import open_selection
 from isomer.pipeline.shot_identities import describe_unsure_shots, find_unsure_shots
 from isomer.pipeline.storage.store import LateObjectError, Store, load_stream, plan_segmenting
 from isomer.pipeline.storage.stored_edges import StoredEdges
 from isomer.pipeline.stream import Stream
 from isomer.runtime import Runtime
+from isomer.storage import Results
 from isomer.system.prefetch import prefetch
 from isomer.system.progress import show_progress
 from isomer.system.steps import REFINING, SEGMENTING, count_items, plan_frames

@@ -3,6 +3,7 @@
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 
+from isomer.corrections.session import Session
 from isomer.errors import ArgumentError
 from isomer.flow.cuts import split_into_shots
 from isomer.media import Frame, FrameSource
@@ -14,10 +15,9 @@ from isomer.objects.tracking.named import ChosenPoint
 from isomer.objects.video_objects import position_of
 from isomer.options import VideoOptions
 from isomer.options.object_selector import FramePoint, format_point, parse_point, parse_selector, to_fractions
-from isomer.pipeline.editing.session import Session
 from isomer.pipeline.hiding.objects import lacks_search, view_results
-from isomer.pipeline.results import Results
 from isomer.pipeline.storage.store import finish_tracking, open_session
+from isomer.storage import Results
 
 Location = str | tuple[float, float, int | float | str]
 """A point with its time, such as `"0.42,0.55@3.2s"` or `(538, 396, 80)`."""

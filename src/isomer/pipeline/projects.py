@@ -10,6 +10,7 @@ from pathlib import Path
 
 import numpy as np
 
+from isomer.corrections.history import check_number, drop_undone, has_listed, keep_listed
 from isomer.errors import ArgumentError, InputError
 from isomer.masks import probability_to_uint8
 from isomer.media import Frame, FrameSource, OutputFormat, open_frames
@@ -29,8 +30,10 @@ from isomer.options import VideoOptions
 from isomer.options.object_selector import list_names, parse_time
 from isomer.options.option_group import get_options
 from isomer.pipeline.points import has_points, resolve_points, select_at_points
-from isomer.pipeline.results.history import check_number, drop_undone, has_listed, keep_listed
-from isomer.pipeline.results.project import (
+from isomer.pipeline.storage.migration import back_up_project, migrate_project
+from isomer.pipeline.storage.store import finish_tracking, identify_objects, open_session
+from isomer.pipeline.writing import write_results
+from isomer.storage.project import (
     FIXED_OPTIONS,
     Project,
     default_project_path,
@@ -39,12 +42,9 @@ from isomer.pipeline.results.project import (
     read_project,
     save_project,
 )
-from isomer.pipeline.results.project_video import is_same_video
-from isomer.pipeline.results.replacing import keeps_project
-from isomer.pipeline.results.results import Origin, Results
-from isomer.pipeline.storage.migration import back_up_project, migrate_project
-from isomer.pipeline.storage.store import finish_tracking, identify_objects, open_session
-from isomer.pipeline.writing import write_results
+from isomer.storage.project_video import is_same_video
+from isomer.storage.replacing import keeps_project
+from isomer.storage.results import Origin, Results
 from isomer.system.files import FileTransaction, report_write_errors
 from isomer.system.fingerprint import fingerprint
 from isomer.system.progress import show_progress

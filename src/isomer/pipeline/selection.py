@@ -11,9 +11,9 @@ from isomer.media.reading.sampling import SampledFrames
 from isomer.options import VideoOptions
 from isomer.options.object_selector import FramePoint, format_point, parse_selector
 from isomer.pipeline.points import Location, locate_point, select_at_points, select_chosen
-from isomer.pipeline.results import Results
 from isomer.pipeline.storage.store import Store, with_tracker
 from isomer.pipeline.stream import Stream
+from isomer.storage import Results
 
 _MARGIN = 0.5  # seconds by which the object of a sticker may come later than expected
 

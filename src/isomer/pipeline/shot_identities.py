@@ -4,7 +4,7 @@ from collections.abc import Iterable, Sequence
 
 from isomer.objects.tracked_object import TrackedObject
 from isomer.options import VideoOptions
-from isomer.pipeline.results import Results
+from isomer.storage import Results
 
 _MAX_NAMED = 8  # shots that a message names
 

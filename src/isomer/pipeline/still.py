@@ -20,7 +20,7 @@ from isomer.objects.video_objects import position_of
 from isomer.options import VideoOptions
 from isomer.options.object_selector import list_names, parse_time
 from isomer.pipeline.outputs import SegmentedFrames, select_maps
-from isomer.pipeline.results import Results
+from isomer.storage import Results
 
 _CONTEXT = 12  # frames before and after a single one that are segmented with it, because motion tells the object
 

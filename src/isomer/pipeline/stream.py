@@ -20,6 +20,7 @@ from functools import partial
 from itertools import chain, islice
 from typing import TYPE_CHECKING
 
+from isomer.edges.edge_refiner import RefineEdges
 from isomer.flow import Flow
 from isomer.flow.backward import BackwardFlow
 from isomer.flow.correspondence import KeyFrameMatcher
@@ -38,7 +39,6 @@ from isomer.objects.tracking.tracked_frames import track_frames
 from isomer.objects.tracking.tracked_intervals import fill_interval
 from isomer.objects.video_objects import add_labels
 from isomer.options import SegmenterOptions
-from isomer.pipeline.edges.edge_refiner import RefineEdges
 from isomer.pipeline.frames.checked_frames import open_capture, validate_frames
 from isomer.pipeline.frames.fork_guard import check_process
 from isomer.pipeline.frames.still_frames import settle_maps

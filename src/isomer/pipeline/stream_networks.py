@@ -4,13 +4,13 @@ from dataclasses import replace
 
 import numpy as np
 
+from isomer.edges.edge_refiner import EdgeRefiner
 from isomer.flow import create_flow
 from isomer.flow.network_input import InputBuilder, NetworkInput, limit_size
 from isomer.masks import Probability
 from isomer.objects.filling.detail import DetailRefiner
 from isomer.objects.likeness import load_describer
 from isomer.options import SegmenterOptions
-from isomer.pipeline.edges.edge_refiner import EdgeRefiner
 from isomer.pipeline.maps.inference import BatchRunner
 from isomer.runtime import Runtime, create_backend
 from isomer.runtime.backend import read_encoder

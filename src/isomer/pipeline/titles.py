@@ -9,8 +9,8 @@ from isomer.media.frame import Source
 from isomer.media.writing.title_pass import choose_picture, place_title
 from isomer.options import VideoOptions
 from isomer.pipeline.outputs import select_maps
-from isomer.pipeline.results import Results
 from isomer.pipeline.viewports import plan_viewports
+from isomer.storage import Results
 
 
 def fix_title(source: Source, results: Results, options: VideoOptions) -> VideoOptions:

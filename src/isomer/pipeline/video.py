@@ -20,8 +20,8 @@ from isomer.options.object_selector import format_point
 from isomer.pipeline.corrected import find_corrected, write_corrected
 from isomer.pipeline.points import Location, check_location, resolve_points
 from isomer.pipeline.projects import open_project, write_project
-from isomer.pipeline.results.project import is_project
 from isomer.pipeline.writing import segment_to_outputs
+from isomer.storage.project import is_project
 from isomer.system.damage import record_damage
 from isomer.system.progress import show_progress
 from isomer.system.recorded_warnings import record_warnings

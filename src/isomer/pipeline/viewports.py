@@ -11,7 +11,7 @@ from isomer.media.frame import Source, pixel_aspect
 from isomer.objects.camera_operator import plan_path
 from isomer.options import VideoOptions
 from isomer.pipeline.outputs import SegmentedFrames, select_maps
-from isomer.pipeline.results import Results
+from isomer.storage import Results
 
 
 def add_viewports(frames: SegmentedFrames, source: Source, results: Results, options: VideoOptions) -> SegmentedFrames:

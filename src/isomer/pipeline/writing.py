@@ -13,12 +13,12 @@ from isomer.media.writing.still import write_only
 from isomer.options import VideoOptions
 from isomer.pipeline.hiding.search import add_search
 from isomer.pipeline.outputs import SegmentedFrames, feed_frames, read_results, segment_frames, write_outputs
-from isomer.pipeline.results import Results
 from isomer.pipeline.selection import Correct, open_selection
 from isomer.pipeline.still import locate_frame, read_still, select_context
 from isomer.pipeline.stream import Stream
 from isomer.pipeline.titles import fix_title
 from isomer.pipeline.viewports import add_viewports
+from isomer.storage import Results
 
 Outputs = Sequence[tuple[OutputFormat, Path]]
 

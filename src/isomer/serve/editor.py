@@ -8,10 +8,10 @@ from contextlib import asynccontextmanager, suppress
 from dataclasses import dataclass, field
 from typing import Any
 
+from isomer.corrections.history import check_number
 from isomer.errors import InputError
 from isomer.objects.geometry import Point
 from isomer.options import VideoOptions
-from isomer.pipeline.results.history import check_number
 from isomer.serve.errors import ConflictError, OutdatedError
 from isomer.serve.job_store import JobStore
 from isomer.serve.jobs import CORRECTION_BYTES, CORRECTIONS, Job, JobState

@@ -21,7 +21,7 @@ from isomer.media.convert import convert_masks
 from isomer.media.reading.sampling import SampledFrames, resolve_timecode, select_frames
 from isomer.options import parse_fps
 from isomer.options.object_selector import parse_time
-from isomer.pipeline.results.project import read_project
+from isomer.storage.project import read_project
 
 
 def write_masks(folder: Path, indices: range) -> Path:

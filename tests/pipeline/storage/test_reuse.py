@@ -25,9 +25,9 @@ from isomer.errors import warn_about_maps
 from isomer.media.reading.sampling import SampledFrames
 from isomer.options import VideoOptions
 from isomer.pipeline import find_objects
-from isomer.pipeline.results import Results
 from isomer.pipeline.storage import reuse
 from isomer.pipeline.storage.store import Store
+from isomer.storage import Results
 
 OPTIONS = {"tracking": 448, "detail": 0, "edges": "map", "formats": ["probabilities"], "reuse": True}
 
@@ -259,7 +259,7 @@ def test_warnings_about_the_maps_come_again(color_sam):
 @pytest.mark.heavy
 def test_the_temporary_maps_of_a_killed_run_are_removed_by_the_next(tmp_path):
     temporary = use_temporary_folder(tmp_path / "temporary")
-    program = "import os; from isomer.pipeline.results import Results; results = Results(); os._exit(0)"
+    program = "import os; from isomer.storage import Results; results = Results(); os._exit(0)"
     with Results():
         own = set(temporary.iterdir())
         subprocess.run([sys.executable, "-c", program], env=os.environ | {"TMPDIR": str(temporary)}, check=True)

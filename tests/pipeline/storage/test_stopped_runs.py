@@ -24,9 +24,9 @@ from isomer.objects.detection.detected_objects import DetectedObject, Sighting
 from isomer.objects.tracking.named import ChosenPoint
 from isomer.options import VideoOptions
 from isomer.pipeline.outputs import feed_frames
-from isomer.pipeline.results import Results
 from isomer.pipeline.storage.store import Store
 from isomer.runtime.networks.detector import Detection
+from isomer.storage import Results
 
 LENGTH, CUT = 216, 170
 COMMAND = ["clip", "--tracking", "448", "--detail", "0", "--edges", "map", "--format", "probabilities"]

@@ -10,7 +10,7 @@ from isomer.media import LabelMap
 from isomer.media.labels import extend_labels, object_ids, resize_labels
 from isomer.objects.geometry import coverage, distance_to
 from isomer.objects.tracked_object import TrackedObject
-from isomer.pipeline.results import Results
+from isomer.storage import Results
 
 MIN_OVERLAP = 0.5
 """Fraction of an object that has to lie on another one to be that one, or a part of it."""

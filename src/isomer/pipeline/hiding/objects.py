@@ -7,6 +7,7 @@ import cv2
 import numpy as np
 from numpy.typing import NDArray
 
+from isomer.corrections.cover_results import CoverResults
 from isomer.errors import ArgumentError
 from isomer.masks import Mask
 from isomer.media.labels import object_ids, resize_labels
@@ -23,8 +24,7 @@ from isomer.pipeline.hiding.matching import (
     match_people,
     read_label_pair,
 )
-from isomer.pipeline.results.cover_results import CoverResults
-from isomer.pipeline.results.results import Origin, Results
+from isomer.storage.results import Origin, Results
 
 Selectors = Sequence[str | int]
 """Values of `keep` or `drop`."""

@@ -16,6 +16,7 @@ from typing import NamedTuple
 
 import numpy as np
 
+from isomer.corrections.object_tracker import TrackedFrame, WholeObjectTracker
 from isomer.errors import InputError
 from isomer.flow.shot import Shot
 from isomer.masks import WHOLE
@@ -24,15 +25,14 @@ from isomer.media.labels import MAX_ID, resize_labels
 from isomer.objects.tracked_object import objects_in
 from isomer.objects.video_objects import VideoObjects
 from isomer.options import VideoOptions
-from isomer.pipeline.editing.object_tracker import TrackedFrame, WholeObjectTracker
-from isomer.pipeline.editing.shots import read_images
 from isomer.pipeline.hiding.matching import find_counterparts, find_nearest_view
 from isomer.pipeline.hiding.objects import HiddenObjects, lacks_search, view_results
 from isomer.pipeline.late_objects import draw_object
-from isomer.pipeline.results import Results
 from isomer.pipeline.storage.store import Store
 from isomer.runtime import Runtime
 from isomer.runtime.networks.sam2 import load_sam2
+from isomer.storage import Results
+from isomer.storage.shots import read_images
 from isomer.system.steps import TRACING, count_items, plan
 
 _log = logging.getLogger(__name__)

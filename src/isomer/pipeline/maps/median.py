@@ -6,12 +6,12 @@ from itertools import chain
 import cv2
 import numpy as np
 
+from isomer.edges.edge_memory import estimate_flow
 from isomer.flow.warp import locate_sources, look_up, resize_part, warp_backward
 from isomer.masks import find_window, probability_from_uint8
 from isomer.media import Frame
 from isomer.media.images.decoded import Image
 from isomer.objects.frame_maps import FrameMaps, split_into_parts
-from isomer.pipeline.edges.edge_memory import estimate_flow
 from isomer.runtime.networks.edges import compute_trust
 from isomer.system.timing import timed
 

@@ -26,6 +26,7 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
+from isomer.corrections.history import begin_step, commit_steps
 from isomer.errors import InputError, reason
 from isomer.flow.cuts import find_cuts
 from isomer.media import FrameSource
@@ -34,12 +35,11 @@ from isomer.objects.corrections import Correction
 from isomer.objects.tracked_object import FrameTime, LazyMaps, MapSequence, TrackedObject
 from isomer.objects.video_objects import VideoObjects
 from isomer.options import VideoOptions
-from isomer.pipeline.results import Results
-from isomer.pipeline.results.history import begin_step, commit_steps
-from isomer.pipeline.results.job import job_results
-from isomer.pipeline.results.project import SUFFIX, Project, default_project_path
-from isomer.pipeline.results.result_files import DAMAGE, check_sizes
 from isomer.pipeline.storage.store import finish_tracking, identify_objects, open_session
+from isomer.storage import Results
+from isomer.storage.job import job_results
+from isomer.storage.project import SUFFIX, Project, default_project_path
+from isomer.storage.result_files import DAMAGE, check_sizes
 from isomer.system.files import FileTransaction, atomic_path, report_write_errors
 from isomer.system.zips import open_zip
 

@@ -13,6 +13,7 @@ from pathlib import Path
 import numpy as np
 from numpy.typing import NDArray
 
+from isomer.corrections.session import Session
 from isomer.errors import InputError, collect_warnings
 from isomer.flow import ANCHOR_INTERVAL, Flow
 from isomer.flow.backward import BackwardFlow, add_backward_flow
@@ -26,17 +27,16 @@ from isomer.objects.tracking.named import ChosenPoint, Search
 from isomer.objects.video_objects import VideoObjects
 from isomer.options import QualityPreset, VideoOptions
 from isomer.pipeline.choosing import choose_objects, read_wish
-from isomer.pipeline.editing.session import Session
-from isomer.pipeline.editing.shots import read_images
 from isomer.pipeline.late_objects import trace_back
 from isomer.pipeline.map_task import MapTask
-from isomer.pipeline.results.results import Origin, Results
 from isomer.pipeline.resuming import count_warm_up, list_needed_frames
 from isomer.pipeline.storage.reuse import compute_key, open_cached_work
 from isomer.pipeline.storage.stored_parts import StoredWork
 from isomer.pipeline.stream import Stream
 from isomer.runtime import Runtime
 from isomer.runtime.networks.detector import load_detector
+from isomer.storage.results import Origin, Results
+from isomer.storage.shots import read_images
 from isomer.system.progress import show_progress
 from isomer.system.steps import CORRECTING, SEARCHING, SEGMENTING, TRACING, advance, count_items, plan, plan_frames
 

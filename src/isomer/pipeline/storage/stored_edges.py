@@ -14,6 +14,7 @@ from pathlib import Path
 import cv2
 import numpy as np
 
+from isomer.edges.edge_refiner import RefineEdges
 from isomer.errors import InputError
 from isomer.flow import ANCHOR_INTERVAL
 from isomer.media import Frame, SegmentedFrame
@@ -21,12 +22,11 @@ from isomer.media.images.decoded import Image
 from isomer.media.matte import Matte, SoftAlpha
 from isomer.objects.tracked_object import MapSequence
 from isomer.options import VideoOptions
-from isomer.pipeline.edges.edge_refiner import RefineEdges
-from isomer.pipeline.results import Results
-from isomer.pipeline.results.result_files import DAMAGE
 from isomer.pipeline.storage.reuse import MAX_BYTES
 from isomer.pipeline.storage.stored_parts import EDGES
 from isomer.runtime import Runtime
+from isomer.storage import Results
+from isomer.storage.result_files import DAMAGE
 from isomer.system.files import atomic_path
 from isomer.system.zips import open_zip
 

@@ -19,8 +19,8 @@ from isomer.errors import ArgumentWarning, InputError
 from isomer.flow import ANCHOR_INTERVAL
 from isomer.media.images.files import decode_gray, encode_image
 from isomer.objects.frame_maps import Beginnings, LateObject
-from isomer.pipeline.results import Results
-from isomer.pipeline.results.result_files import DAMAGE
+from isomer.storage import Results
+from isomer.storage.result_files import DAMAGE
 from isomer.system.files import atomic_path, discard, report_write_errors
 from isomer.system.zips import open_zip
 

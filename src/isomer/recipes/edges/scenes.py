@@ -7,11 +7,11 @@ import numpy as np
 
 from isomer.datasets.synthetic.motion import similarity
 from isomer.datasets.synthetic.scene import Image
+from isomer.edges.edge_memory import estimate_flow
 from isomer.flow import Flow
 from isomer.flow.warp import pixel_grid, warp_backward
 from isomer.masks import iou, probability_to_uint8
 from isomer.media.images.decoded import as_decoded
-from isomer.pipeline.edges.edge_memory import estimate_flow
 from isomer.recipes.edges.hair import Values, add_hair
 from isomer.recipes.edges.photographs import LabelledPhoto
 from isomer.recipes.edges.ropes import draw_ropes

@@ -13,6 +13,9 @@ from typing import Any
 import cv2
 import numpy as np
 
+from isomer.corrections import applying
+from isomer.corrections.history import has_listed, restore_step
+from isomer.corrections.session import Session
 from isomer.errors import InputError
 from isomer.masks import Mask
 from isomer.media import Frame
@@ -22,14 +25,11 @@ from isomer.objects.corrections import Correction
 from isomer.objects.geometry import Point
 from isomer.options import VideoOptions
 from isomer.pipeline import identify_objects
-from isomer.pipeline.editing import applying
-from isomer.pipeline.editing.session import Session
-from isomer.pipeline.results import Results
-from isomer.pipeline.results.history import has_listed, restore_step
-from isomer.pipeline.results.job import job_results
 from isomer.serve.options import Limits
 from isomer.serve.workers.preview import encode_picture, reduce_frame, start_rendering
 from isomer.serve.workers.source import open_upload
+from isomer.storage import Results
+from isomer.storage.job import job_results
 from isomer.system.recorded_warnings import capture_warnings
 
 MAX_SESSIONS = 4

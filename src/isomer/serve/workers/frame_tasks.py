@@ -11,6 +11,8 @@ import cv2
 import numpy as np
 from numpy.typing import NDArray
 
+from isomer.corrections.cover_results import CoverResults
+from isomer.corrections.layers import Layers
 from isomer.masks import window_box, window_fractions, window_size
 from isomer.media import RenderOptions
 from isomer.media.frame import read_frames
@@ -18,11 +20,7 @@ from isomer.media.images.files import encode_image
 from isomer.media.writing.still import find_formats
 from isomer.objects.geometry import Point, cell_at
 from isomer.options import VideoOptions
-from isomer.pipeline.editing.layers import Layers
 from isomer.pipeline.outputs import refine_results, select_maps
-from isomer.pipeline.results import Results
-from isomer.pipeline.results.cover_results import CoverResults
-from isomer.pipeline.results.job import job_results
 from isomer.pipeline.titles import find_title
 from isomer.pipeline.writing import write_results
 from isomer.serve.options import Limits
@@ -30,6 +28,8 @@ from isomer.serve.workers.preview import encode_picture, open_preview, preview_s
 from isomer.serve.workers.search import open_results
 from isomer.serve.workers.source import open_upload, read_crop
 from isomer.serve.workers.stickers import draw_sticker, place_on_sticker
+from isomer.storage import Results
+from isomer.storage.job import job_results
 
 _THUMBNAIL_HEIGHT = 72  # pixels
 

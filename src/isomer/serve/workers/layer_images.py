@@ -6,9 +6,9 @@ from pathlib import Path
 
 from isomer.media.drawing.background import Canvas, VideoBackground, open_behind
 from isomer.media.images.files import encode_image
-from isomer.pipeline.results import Results
-from isomer.pipeline.results.job import job_results
 from isomer.serve.options import Limits
+from isomer.storage import Results
+from isomer.storage.job import job_results
 
 _MAX_STILL_SIDE = 2048  # pixels
 _MAX_MOVING_SIDE = 960  # pixels; each of its images is sent while the page plays

@@ -25,6 +25,8 @@ from av.video.reformatter import VideoReformatter
 from av.video.stream import VideoStream
 from numpy.typing import NDArray
 
+from isomer.corrections.patched_edges import PatchedEdges
+from isomer.edges.edge_refiner import EdgeRefiner
 from isomer.masks import probability_from_uint8, probability_to_uint8
 from isomer.media import Frame, OutputFormat, SegmentedFrame, open_output
 from isomer.media.frame import Source, display_size, get_tracks
@@ -35,11 +37,9 @@ from isomer.media.writing.video import open_h264
 from isomer.objects.tracked_object import MapSequence
 from isomer.options import VideoOptions
 from isomer.pipeline import select_maps
-from isomer.pipeline.edges.edge_refiner import EdgeRefiner
-from isomer.pipeline.edges.patched_edges import PatchedEdges
-from isomer.pipeline.results import Results
 from isomer.serve.jobs import CHECKSUMS, PREVIEW_VIDEO, TIMES, picture_path
 from isomer.serve.workers.worker_process import Report
+from isomer.storage import Results
 from isomer.system.files import FileTransaction, atomic_path, discard
 from isomer.system.prefetch import Stages
 from isomer.system.steps import WRITING, advance

@@ -12,13 +12,13 @@ from isomer.objects.corrections import Correction
 from isomer.objects.tracked_object import FrameTime
 from isomer.options import VideoOptions
 from isomer.pipeline import open_project
-from isomer.pipeline.results import Results
-from isomer.pipeline.results.job import job_results
-from isomer.pipeline.results.project import SUFFIX, default_project_path, read_project, save_project
-from isomer.pipeline.results.project_video import is_same_video
 from isomer.serve.jobs import PROJECT_FILES, RANGE
 from isomer.serve.options import Limits
 from isomer.serve.workers.source import open_upload, read_stated
+from isomer.storage import Results
+from isomer.storage.job import job_results
+from isomer.storage.project import SUFFIX, default_project_path, read_project, save_project
+from isomer.storage.project_video import is_same_video
 from isomer.system.files import discard, retry_while_open
 from isomer.system.zips import open_zip
 

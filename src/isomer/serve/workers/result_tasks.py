@@ -34,8 +34,6 @@ from isomer.pipeline import read_results, select_maps
 from isomer.pipeline.correction_sheet import draw_correction_sheet
 from isomer.pipeline.hiding.objects import HiddenObjects
 from isomer.pipeline.outputs import SegmentedFrames
-from isomer.pipeline.results import Results
-from isomer.pipeline.results.project import SUFFIX, default_project_path
 from isomer.pipeline.titles import fix_title
 from isomer.pipeline.viewports import plan_viewports
 from isomer.pipeline.writing import write_results
@@ -48,6 +46,8 @@ from isomer.serve.workers.projects import export_project
 from isomer.serve.workers.search import needs_search, open_results, store_search
 from isomer.serve.workers.source import open_upload, read_crop
 from isomer.serve.workers.worker_process import Report
+from isomer.storage import Results
+from isomer.storage.project import SUFFIX, default_project_path
 from isomer.system.files import discard, retry_while_open
 
 PREVIEW, OBJECTS, TIMELINE, PROJECT, SHEET = "preview", "objects", "timeline", "project", "sheet"

@@ -6,10 +6,10 @@ from pathlib import Path
 from isomer.options import VideoOptions
 from isomer.pipeline.hiding.objects import lacks_search, view_results
 from isomer.pipeline.hiding.search import add_missed, list_missed, search_video
-from isomer.pipeline.results import Results
-from isomer.pipeline.results.job import job_results
 from isomer.serve.options import Limits
 from isomer.serve.workers.source import open_upload
+from isomer.storage import Results
+from isomer.storage.job import job_results
 from isomer.system.files import atomic_path
 from isomer.system.fingerprint import fingerprint
 

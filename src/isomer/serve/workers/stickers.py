@@ -18,7 +18,7 @@ from isomer.media.matte import SoftAlpha
 from isomer.media.writing.title_pass import place_title
 from isomer.options import VideoOptions
 from isomer.pipeline.outputs import refine_results, select_maps
-from isomer.pipeline.results import Results
+from isomer.storage import Results
 
 _SKETCH_SIDE = 960  # longer side in pixels of the masks by which a sticker is cropped
 

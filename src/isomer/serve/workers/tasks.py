@@ -6,7 +6,7 @@ The folder of a job has
     video or frames/   the upload
     range.json         `start` and `end` in seconds, `fps`, `crop`, `at` and `hide` if given; or `frames` of a project
     project/           a project that was uploaded with the video
-    masks/             its `isomer.pipeline.results.Results`
+    masks/             its `isomer.storage.Results`
     preview/           the video of the page without corrections, see `isomer.serve.workers.preview`; frame times
     backgrounds/       uploaded backgrounds of composites
     outputs/           written results, in a folder for each list of corrections and each combination of options
@@ -27,8 +27,6 @@ from isomer.media.drawing.titles.title import open_font
 from isomer.media.images.files import is_still_image
 from isomer.objects.tracking.named import ChosenPoint
 from isomer.options import VideoOptions
-from isomer.pipeline.results import Results
-from isomer.pipeline.results.job import job_results
 from isomer.pipeline.storage.migration import migrate_job
 from isomer.pipeline.storage.store import Store, load_stream, with_tracker
 from isomer.pipeline.stream import Stream
@@ -38,6 +36,8 @@ from isomer.serve.workers.preview import create_preview
 from isomer.serve.workers.projects import check_project, import_project
 from isomer.serve.workers.source import LimitedFrames, check_upload, check_video, open_upload, read_crop, read_stated
 from isomer.serve.workers.worker_process import Report
+from isomer.storage import Results
+from isomer.storage.job import job_results
 from isomer.system.damage import record_damage
 from isomer.system.steps import WRITING, advance, plan
 

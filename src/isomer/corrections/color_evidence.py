@@ -1,0 +1,64 @@
+"""Colors as a second witness beside SAM 2, whose small masks are unsure at the outline of a flaw."""
+
+from collections.abc import Sequence
+
+import cv2
+import numpy as np
+from numpy.typing import NDArray
+
+from isomer.corrections.parts import grow
+from isomer.masks import Logits, Mask
+
+_LEVELS = 16  # of each channel in a histogram
+_UNSEEN = 2e-4  # share that a color gets although no pixel has it
+_EDGE = 40  # distance of two RGB colors from which on they are clearly different
+_WEIGHT_FOR, _WEIGHT_AGAINST = 0.5, 2.0  # of a log ratio, as a logit; a missed pixel does less harm than a wrong one
+
+
+class ColorModel:
+    """Tells the pixels of a flaw from those around it that must not change.
+
+    Args:
+        image: An RGB image.
+        samples: Pixels of it that look like the flaw. Each mask counts the same, however large it is.
+        others: Pixels that must not change.
+    """
+
+    def __init__(self, image: NDArray[np.uint8], samples: Sequence[Mask], others: Mask) -> None:
+        bins = _find_bins(image, others.shape)
+        shares = np.mean([_count(bins[sample]) for sample in samples], axis=0)
+        self._log_ratios = np.log(shares / _count(bins[others])).astype(np.float32)
+
+    def weigh(self, image: NDArray[np.uint8], shape: tuple[int, ...]) -> Logits:
+        """Return the evidence that each pixel of an image belongs to the flaw, to be added to logits of some shape."""
+        ratios = cv2.GaussianBlur(self._log_ratios[_find_bins(image, shape)], (0, 0), 1)
+        return np.asarray(ratios * np.where(ratios > 0, _WEIGHT_FOR, _WEIGHT_AGAINST), np.float32)
+
+
+def measure_edge(image: NDArray[np.uint8], part: Mask, changeable: Mask) -> float:
+    """Return the share of a part's outline that does not run through one color, where it could have gone further."""
+    around = grow(part, 3) & ~grow(part, 1)
+    outer = around & changeable
+    inner = part & grow(outer, 5)
+    distances = np.linalg.norm(_average_near(image, inner)[outer] - _average_near(image, outer)[outer], axis=1)
+    return 1 - float(np.clip(1 - distances / _EDGE, 0, 1).sum()) / max(int(np.count_nonzero(around)), 1)
+
+
+def _average_near(image: NDArray[np.uint8], pixels: Mask) -> NDArray[np.float32]:
+    """Return for each place the mean color of those of some pixels that are near it."""
+    weights = pixels.astype(np.float32)
+    sums, total = cv2.GaussianBlur(image * weights[..., None], (0, 0), 3), cv2.GaussianBlur(weights, (0, 0), 3)
+    return np.asarray(sums / np.maximum(total, 1e-4)[..., None], np.float32)
+
+
+def _find_bins(image: NDArray[np.uint8], shape: tuple[int, ...]) -> NDArray[np.intp]:
+    levels = cv2.resize(image, shape[::-1], interpolation=cv2.INTER_AREA) // (256 // _LEVELS)
+    return np.asarray(np.ravel_multi_index(tuple(np.moveaxis(levels, 2, 0)), (_LEVELS,) * 3), np.intp)
+
+
+def _count(bins: NDArray[np.intp]) -> NDArray[np.float64]:
+    """Return the share of each color, which also counts for its neighbors."""
+    counts = np.bincount(bins, minlength=_LEVELS**3).reshape((_LEVELS,) * 3).astype(float)
+    for axis in range(3):
+        counts = np.apply_along_axis(np.convolve, axis, counts, (0.25, 0.5, 0.25), "same")
+    return np.asarray(counts.ravel() / max(counts.sum(), 1) + _UNSEEN)

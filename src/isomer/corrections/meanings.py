@@ -1,0 +1,241 @@
+"""What a click may mean: a flaw at its point, or a whole object.
+
+One point tells SAM 2 little, and its answers range from a button to the whole background. So it is asked in close-ups
+of several sizes, and the first meaning is the one on which the plausible answers agree most.
+"""
+
+import math
+from collections.abc import Iterator
+from functools import cached_property
+from typing import NamedTuple
+
+import numpy as np
+
+from isomer.corrections.color_evidence import ColorModel, measure_edge
+from isomer.corrections.layers import FAINT, SAME_OBJECT, Layers
+from isomer.corrections.object_tracker import WholeObjectTracker
+from isomer.corrections.parts import RIM, grow, select_touching, surround
+from isomer.masks import Logits, Mask, find_window, iou, touched_regions
+from isomer.media.images.resize import downscale
+from isomer.objects.geometry import (
+    Point,
+    cell_at,
+    contact,
+    coverage,
+    depth_in,
+    distance_to,
+    draw_box,
+    draw_points,
+    spread_points,
+)
+from isomer.objects.rules import RULES
+from isomer.objects.tracking.close_up import CloseUp, prefer_large
+from isomer.objects.tracking.wholes import Proposals, select_likely
+from isomer.runtime.networks.sam2 import SMALL_SIDE, Sam2
+
+_VIEWS = 0.06, 0.125, 0.275  # half the sides of the close-ups, as fractions of the frame's diagonal
+_AWAY = 0.035  # distance from the click at which the object is taken to be right, in the same unit
+_SPOT = 4  # pixels by which a click may miss a flaw, and that it changes if SAM 2 finds nothing there
+# Terms of an answer's plausibility: how central the click is in it, how sure SAM 2 is of its outline, how much of that
+# is an edge of colors, the logarithm of its area, and whether its close-up cuts it off
+_CENTRAL_WEIGHT, _SURE_WEIGHT, _EDGE_WEIGHT, _AREA_WEIGHT, _CUT_WEIGHT = 3.0, 1.5, 6.0, -1.2, -3.0
+_COLOR_WEIGHT = 0.5  # of the evidence of colors, which one point gives less surely than a corrected flaw
+_SAME_MEANING = 0.6  # IoU from which on two answers are one meaning
+_MAX_PARTS = 4  # meanings that are offered beside the whole objects
+_MAX_CONTACT = 0.15  # fraction of its outline with which an object of its own may border on others
+_MIN_QUALITY = 0.75  # SAM 2's estimate of the IoU that a whole needs to come before the flaws
+_MIN_DEPTH = 0.25  # of a point that is well inside an object, as a fraction of the largest distance from its outline
+
+
+class Meaning(NamedTuple):
+    """The pixels that a click would change; of a whole object, all its pixels."""
+
+    mask: Mask
+    is_whole: bool
+
+
+class _Answer(NamedTuple):
+    mask: Mask
+    plausibility: float
+
+
+class Click:
+    """A point in a frame, which adds what is missing there or removes what is too much.
+
+    Args:
+        sam: The network.
+        tracker: The tracker of the frame's shot, which keeps close-ups.
+        position: Position of the frame.
+        layers: The frame as the user sees it, of the shot's `map_shape`.
+        point: The point.
+        adds: Whether it adds, and not removes.
+    """
+
+    def __init__(
+        self, sam: Sam2, tracker: WholeObjectTracker, position: int, layers: Layers, point: Point, adds: bool
+    ) -> None:
+        self._sam, self._tracker, self._position = sam, tracker, position
+        self._layers, self._point, self._adds = layers, point, adds
+        self._cell, self._spot = cell_at(point, layers.shape), draw_points([point], layers.shape, 1)
+        self._diagonal = math.hypot(*layers.shape)
+
+    @property
+    def selects(self) -> bool:
+        """Whether it adds on an object that lacks nothing there, so that it can only mean one of the `wholes`."""
+        return self._adds and bool(self._layers.main_mask[self._cell]) and not self._parts
+
+    def choose_meaning(self, number: int) -> Meaning | None:
+        """Return one of `list_meanings`, counted round. The first one is often known without the costly wholes."""
+        meanings = self.list_meanings() if number or self._may_be_whole() else self._parts
+        return meanings[number % len(meanings)] if meanings else None
+
+    def list_meanings(self) -> list[Meaning]:
+        """Return the meanings, the likeliest first; none if there is nothing to remove at the point."""
+        if self.selects or (self._adds and not self._layers.main_mask.any()):
+            return [Meaning(mask, True) for mask in self.wholes]
+        if not self._parts:
+            return []
+        # If a whole would not change for the most part, the click is about its flaw.
+        unchanged = self._layers.main_mask if self._adds else ~self._layers.mask
+        wholes = [Meaning(mask, True) for mask in self.wholes if coverage(unchanged, mask) < RULES.min_share]
+        if wholes and self._may_be_whole() and self._stands_alone(wholes[0].mask):
+            return _select_different([wholes[0], *self._parts, *wholes[1:]])
+        return _select_different([*self._parts, *wholes])
+
+    @cached_property
+    def wholes(self) -> list[Mask]:
+        """The whole objects at the point, the likeliest first: rather a person than a shirt, or than two."""
+        shown, area = self._layers.mask, self._spot
+        if not shown[self._cell]:
+            area = area | prefer_large(self._wide_view.decode([self._point])).mask
+        area = area | touched_regions(shown, grow(area, 2 * RIM))
+        ranked = Proposals(self._wide_view, area, [self._point]).rank_clicked()
+        masks = [whole.candidate.mask | self._spot for whole in select_likely(ranked, RULES.doubt)]
+        if self._wide_view.cuts_off(masks[0]):
+            rough = np.clip(ranked[0].candidate.logits, -4, 4)
+            masks[0] = (self._tracker.close_up(self._position, masks[0]).outline(rough) > 0) | self._spot
+        return masks
+
+    def is_well_inside(self, whole: Mask) -> bool:
+        """Return whether the point is clearly on a whole: not on its rim, in a gap, or on something attached to it."""
+        answers = [answer for answer in self._wide_view.decode([self._point])[1:] if answer.quality >= _MIN_QUALITY]
+        return self._is_deep_in(whole) and any(iou(answer.mask, whole) > _SAME_MEANING for answer in answers)
+
+    @cached_property
+    def _wide_view(self) -> CloseUp:
+        """The close-up of the frame's objects if it has the point, or else the whole frame."""
+        shown = self._layers.mask
+        is_near = (shown & grow(self._spot, 0.1 * math.sqrt(np.count_nonzero(shown)))).any()
+        return self._tracker.close_up(self._position, shown & is_near)
+
+    def _may_be_whole(self) -> bool:
+        """Whether the point is too far from the outlines for a flaw of theirs to be the only likely meaning."""
+        layers = self._layers
+        if self._adds:
+            shown = layers.main_mask
+            return not shown.any() or distance_to(shown)[self._cell] >= 2 * _MIN_DEPTH * depth_in(shown).max()
+        own = touched_regions(layers.mask & (layers.owners == layers.owners[self._cell]), self._spot)
+        return bool(own.any()) and self._is_deep_in(own)
+
+    def _is_deep_in(self, mask: Mask) -> bool:
+        depth = depth_in(mask)
+        return bool(depth[self._cell] >= _MIN_DEPTH * depth.max())
+
+    def _stands_alone(self, whole: Mask) -> bool:
+        """Whether a whole is an object beside the others, and the point is clearly on it."""
+        layers, area = self._layers, np.count_nonzero(whole)
+        others = layers.main_mask & ~grow(whole, 2 * RIM)
+        smaller, larger = sorted((area, np.count_nonzero(others)))
+        if smaller < RULES.min_share * (larger if self._adds else area) or not smaller:
+            return False
+        is_attached = contact(whole, grow(others, 2 * RIM)) > _MAX_CONTACT
+        if iou(whole, layers.mask_of(layers.find_owner(whole))) > SAME_OBJECT:  # the tracker has told it apart
+            return self.is_well_inside(whole) if is_attached else self._is_deep_in(whole)
+        return not is_attached and self.is_well_inside(whole) and not self._joins(others, whole)
+
+    def _joins(self, others: Mask, whole: Mask) -> bool:
+        """Whether SAM 2 counts a whole to the object beside it, as it does with the half of a horse behind a post."""
+        beside = touched_regions(others, grow(whole, _AWAY * self._diagonal))
+        answers = self._wide_view.decode(spread_points(beside, 3)) if beside.any() else []
+        return any(coverage(answer.mask, whole) > 0.5 for answer in answers)
+
+    @cached_property
+    def _parts(self) -> list[Meaning]:
+        """The flaws that the click may mean, the likeliest first."""
+        layers = self._layers
+        if self._adds:
+            changeable = ~layers.main_mask
+        else:  # a flaw of the solid mask does not spread along the faint rim of the rest
+            changeable = layers.mask if layers.mask[self._cell] else layers.probability >= FAINT
+        if not (near := grow(self._spot, _SPOT) & changeable).any():
+            return []
+        spot = self._spot if changeable[self._cell] else near
+        if not (answers := [answer for view in _VIEWS for answer in self._ask(view, spot, changeable)]):
+            return [Meaning(near, False)] if changeable[self._cell] or not self._adds else []
+        return _select_different([Meaning(mask, False) for mask in _rank_by_agreement(answers, spot)])[:_MAX_PARTS]
+
+    def _ask(self, view: float, spot: Mask, changeable: Mask) -> Iterator[_Answer]:
+        """Yield SAM 2's answers in one close-up: the thing at the point, and what the object gains or loses by it."""
+        shape, point, adds = spot.shape, self._point, self._adds
+        window = surround(self._spot, view * self._diagonal)
+        close_up = CloseUp(self._sam, self._tracker.shot.image(self._position), window, shape, SMALL_SIDE)
+        inside = draw_box(window, shape)
+        shown = self._layers.main_mask if adds else self._layers.mask
+        right = inside & ~grow(self._spot, _AWAY * self._diagonal)
+        on_object = spread_points(shown & right, 3)
+        wanted: list[Logits] = [candidate.logits for candidate in close_up.decode([point], on_object)]
+        if on_object and adds:
+            wanted += [candidate.logits for candidate in close_up.decode([point, *on_object])]
+        elif on_object:
+            wanted += [-candidate.logits for candidate in close_up.decode(on_object, [point])]
+        near = find_window(inside)
+        changeable, spot = changeable[near], spot[near]
+        row, column = self._cell[0] - near[0].start, self._cell[1] - near[1].start
+        border = grow(~inside, RIM + 1)[near]
+        # What is missing has the colors of the object, and what is too much those of the background or of the point.
+        image = downscale(self._tracker.shot.image(self._position), (shape[1], shape[0]))[near]
+        like, unlike = [(shown == adds)[near], grow(spot, _SPOT) & changeable], (right & (shown != adds))[near]
+        colors = _COLOR_WEIGHT * ColorModel(image, like, unlike).weigh(image, spot.shape)
+        for logits in (each[near] + colors for each in wanted):
+            differs = (logits > 0) & changeable
+            part = select_touching(differs, spot, shown[near] & ~differs)
+            if not part.any():
+                continue
+            depth, area = depth_in(part), np.count_nonzero(part)
+            undecided = (logits > -1) & changeable & grow(part, 2 * RIM)
+            plausibility = (
+                _CENTRAL_WEIGHT * depth[row, column] / depth.max()
+                + _SURE_WEIGHT * coverage(part & (logits > 1), undecided)
+                + _EDGE_WEIGHT * measure_edge(image, part, changeable)
+                + _AREA_WEIGHT * math.log(area)
+                + _CUT_WEIGHT * (part & border).any()
+            )
+            mask = np.zeros(shape, bool)
+            mask[near] = part
+            yield _Answer(mask, float(plausibility))
+
+
+def _rank_by_agreement(answers: list[_Answer], spot: Mask) -> list[Mask]:
+    """Return the masks of answers by their mean IoU with all, in which the plausible ones count more.
+
+    Before them comes the part of the first one that has the majority.
+    """
+    near = find_window(np.any([answer.mask for answer in answers], 0))
+    pixels = np.array([answer.mask[near].ravel() for answer in answers], np.float32)
+    weights = np.exp([answer.plausibility for answer in answers])
+    common, areas = pixels @ pixels.T, pixels.sum(1)
+    overlaps = common / (areas[:, None] + areas - common)
+    ranked = [answers[number].mask for number in np.argsort(-(overlaps @ weights), kind="stable")]
+    agreed = ranked[0].copy()
+    agreed[near] &= (weights @ pixels >= weights.sum() / 2).reshape(agreed[near].shape)
+    agreed = touched_regions(agreed, spot)
+    return [agreed, *ranked] if agreed.any() else ranked
+
+
+def _select_different(meanings: list[Meaning]) -> list[Meaning]:
+    """Return the meanings that are not like an earlier one."""
+    selected: list[Meaning] = []
+    for meaning in meanings:
+        if all(iou(meaning.mask, other.mask) < _SAME_MEANING for other in selected):
+            selected.append(meaning)
+    return selected

@@ -1,0 +1,101 @@
+"""Carry a correction from its frame to the others in its range.
+
+That depends only on its targets and on the steps before it. So it ends the same, however often it is interrupted.
+"""
+
+from collections.abc import Iterator
+from itertools import chain, zip_longest
+
+from isomer.corrections.drawing import draw_flaw, draw_nothing, draw_object, draw_shape, draw_target
+from isomer.corrections.following import FlawFollower, StoredFrame
+from isomer.corrections.history import add_patch
+from isomer.corrections.layers import Layers
+from isomer.corrections.marks import spare_marks
+from isomer.corrections.target import Change, Target
+from isomer.corrections.workspace import Workspace
+from isomer.flow.warp import resize_map
+from isomer.masks import Mask
+from isomer.objects.geometry import coverage
+from isomer.storage import Results
+from isomer.storage.patch import Patch
+
+_Patches = Iterator[tuple[int, Patch]]
+
+
+def spread_target(workspace: Workspace, number: int, target: Target) -> Iterator[int]:
+    """Carry a target of the correction with a number outward; yield the position of each frame once it is stored."""
+    workspace = workspace.seen_for(workspace.results.corrections[number - 1].for_cover)
+    results = workspace.results
+    positions, before = list_range(results, number), results.at_step(number - 1)
+    if results.corrections[number - 1].is_empty_mask:  # there is nothing to follow
+        for position in positions:
+            add_patch(results, number, position, draw_nothing(Layers(before, position), target))
+            yield position
+        return
+    later, earlier = range(target.position, positions.stop), range(target.position, positions.start - 1, -1)
+    sides = (_track_object if target.is_whole else _follow_flaw)(workspace, number, target, later, earlier)
+    for position, patch in filter(None, chain.from_iterable(zip_longest(*sides))):  # in turn
+        if position in positions:
+            add_patch(results, number, position, spare_marks(patch, before, position, is_followed=True))
+            yield position
+
+
+def list_range(results: Results, number: int) -> range:
+    """Return the positions of the frames that a correction may change."""
+    correction = results.corrections[number - 1]
+    position = results.position_of(correction.frame)
+    if correction.is_empty_mask:  # no flaw says where it ends, and it holds beyond a cut
+        reach = range(
+            position if correction.start is None else 0, position + 1 if correction.end is None else len(results)
+        )
+    else:
+        reach = results.shot_at(position)
+    included = [other for other in reach if correction.includes(results.frame_times[other].index)]
+    return range(included[0], included[-1] + 1)
+
+
+def _follow_flaw(workspace: Workspace, number: int, target: Target, later: range, earlier: range) -> list[_Patches]:
+    """Return the patches of a flaw on both sides of its frame."""
+    adds, correction = target.change is Change.ADD, workspace.results.corrections[number - 1]
+    first = workspace.read_layers(target.position, number - 1)
+    has_bystanders = not adds and coverage(~first.main_mask, first.mask & target.mask) > 0.5
+
+    def read_stored(position: int) -> StoredFrame:
+        seen = workspace.read_seen(position, adds, number - 1, has_bystanders)
+        is_corrected = workspace.read_layers(position, 0).mask != workspace.read_layers(position, number - 1).mask
+        return StoredFrame(seen.main_mask if adds else seen.mask, seen.find_changeable(adds), is_corrected)
+
+    def follow(positions: range, is_patient: bool) -> _Patches:
+        for position, flaw, shape in follower.follow(positions[1:], read_stored, is_patient):
+            layers = workspace.read_layers(position, number - 1)
+            if not adds and target.object_id:
+                flaw = flaw & (layers.owners == target.object_id)
+            yield position, draw_flaw(layers, target, flaw) if shape is None else draw_shape(layers, target, shape)
+
+    if len(later) < 2 and len(earlier) < 2:
+        return []
+    shot = workspace.open_tracker(target.position).shot
+    corrected = workspace.read_layers(target.position, number, has_bystanders).mask
+    follower = FlawFollower(workspace.sam, shot, target.position, target.mask, corrected, adds, bool(correction.brush))
+    return [follow(later, correction.end is not None), follow(earlier, correction.start is not None)]
+
+
+def _track_object(workspace: Workspace, number: int, target: Target, later: range, earlier: range) -> list[_Patches]:
+    """Return the patches of a whole object on both sides of its frame."""
+    tracker, first = workspace.open_tracker(target.position), workspace.read_layers(target.position, number - 1)
+    # If it vanishes, SAM 2 may go over to a neighbor. The objects that are apart from it here stay as they are.
+    other_ids = first.list_others(target.mask)
+
+    def read_stored(position: int) -> Mask:
+        return workspace.read_layers(position, number - 1).mask_of(target.object_id)
+
+    def track(positions: range) -> _Patches:
+        for position, probability, _ in tracker.track(target.mask, positions, read_stored):
+            layers = workspace.read_layers(position, number - 1)
+            resized = resize_map(probability, *layers.shape)
+            yield position, draw_object(layers, target, resized, layers.mask_of(*other_ids))
+
+    sides = [track(later), track(earlier)]
+    if not workspace.results.corrections[number - 1].changes_frame:  # redrawing has not changed any frame yet
+        sides.insert(0, iter([(target.position, draw_target(first, target))]))
+    return sides
