@@ -3,8 +3,6 @@
 It finds them by their names here, so there is a function for each of `isomer.list_models`.
 """
 
-from __future__ import annotations
-
 import sys
 from pathlib import Path
 from typing import TYPE_CHECKING, Any

@@ -26,7 +26,7 @@ from isomer.media.drawing.foreground import place_over
 from isomer.media.images.files import read_gray, read_image
 from isomer.media.images.yuv import to_planes, to_video_frame
 
-Image = NDArray[np.uint8]
+type Image = NDArray[np.uint8]
 
 _SIZE = 1280, 720
 _FPS = 24

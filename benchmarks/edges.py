@@ -34,8 +34,8 @@ from isomer.media import Frame, open_frames
 from isomer.media.images.files import read_gray, read_image
 from isomer.options import EDGES
 
-Image = NDArray[np.uint8]
-Method = Callable[[Path], Iterator[Image]]
+type Image = NDArray[np.uint8]
+type Method = Callable[[Path], Iterator[Image]]
 """Function from a clip to its cutouts, RGBA."""
 
 _NEAR = 8  # pixels from the true outline

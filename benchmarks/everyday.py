@@ -27,8 +27,8 @@ from isomer.media import Frame, open_frames
 from isomer.media.images.files import read_gray
 from isomer.objects.rules import RULES, SPARSE, TRACKING
 
-Image = NDArray[np.uint8]
-Mask = NDArray[np.bool_]
+type Image = NDArray[np.uint8]
+type Mask = NDArray[np.bool_]
 
 WHOLE = 0.9
 """J that every scored frame of a whole clip reaches."""

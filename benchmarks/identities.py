@@ -22,7 +22,7 @@ from isomer.objects.likeness import CERTAIN, LIKELY, ObjectView, load_describer
 from isomer.runtime import Runtime
 from isomer.training.augmentation import compress_jpeg
 
-Picture = tuple[NDArray[np.uint8], Mask]
+type Picture = tuple[NDArray[np.uint8], Mask]
 """An RGB image with the mask of its object."""
 
 _FRAMINGS = 1, 0.6, 0.4, 0.25  # fraction of a person, from the top, that a view shows

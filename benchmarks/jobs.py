@@ -38,7 +38,7 @@ class Inputs(NamedTuple):
     folder: Path
 
 
-Job = Callable[[list[str], Inputs], float]
+type Job = Callable[[list[str], Inputs], float]
 """Function from the command of a version's Python to the processor seconds of a job."""
 
 

@@ -4,7 +4,7 @@ import cv2
 import numpy as np
 from numpy.typing import NDArray
 
-Image = NDArray[np.uint8]
+type Image = NDArray[np.uint8]
 
 _OBJECT, _SCREEN = 0.25, 0.85  # tint of a pixel, as a fraction of the screen's, below and above which it is certain
 _BRIGHTNESS = 0.2  # weight of brightness beside hue; with more, the stripes of a shirt fray its outline

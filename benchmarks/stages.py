@@ -25,7 +25,7 @@ STAGES = "votes", "first outline", "map", "alpha"
 _BACKDROP = np.array([255, 0, 255], np.float32)  # few objects are magenta
 _TRACE = 0.25  # weight of the image where a map is 0, so that what is missing still shows
 
-_Layer = tuple[NDArray[np.uint8], NDArray[np.float32]]
+type _Layer = tuple[NDArray[np.uint8], NDArray[np.float32]]
 """An RGB image with a map in [0, 1] of any size."""
 
 

@@ -27,7 +27,7 @@ FRAMES = 36
 MIN_OVERLAP = 95
 _LATER = 5  # frames that the fourth run leaves out
 
-Masks = NDArray[np.bool_]
+type Masks = NDArray[np.bool_]
 """The masks of a video, [T, H, W]."""
 
 

@@ -39,9 +39,9 @@ from isomer.errors import InputError
 from isomer.media.images.files import read_gray, read_image
 from isomer.options import SegmenterOptions
 
-Image = NDArray[Any]
+type Image = NDArray[Any]
 """uint8 [H, W, 3] in OpenCV's order, BGR."""
-Mask = NDArray[np.bool_]
+type Mask = NDArray[np.bool_]
 
 _FLAW, _POP = 0.015, 0.01  # diameter of the disk that a flaw and a pop hold, as a fraction of the diagonal
 _HAZE = 0.02  # the same for a half-transparent patch

@@ -50,8 +50,8 @@ _GIF_SIZE, _GIF_STRIDE = (352, 198), 2  # of each half of the animation; they ke
 _INDEX = 40  # of the example's frame that most figures show
 _CAR = slice(240, 480), slice(86, 513)  # rows and columns around the car in that frame
 
-_Image = NDArray[np.uint8]
-_Map = NDArray[np.float32]
+type _Image = NDArray[np.uint8]
+type _Map = NDArray[np.float32]
 
 
 class Inside(NamedTuple):

@@ -12,7 +12,7 @@ from isomer.runtime import Backend
 WIDTH, HEIGHT = 320, 192
 RED, BLUE = (200, 30, 40), (30, 60, 200)
 
-Position = Callable[[int], "tuple[int, int] | None"]
+type Position = Callable[[int], tuple[int, int] | None]
 
 
 class MovingBox:

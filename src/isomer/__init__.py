@@ -3,8 +3,6 @@
 The names in `__all__` are imported when first used, so that `import isomer` is fast.
 """
 
-from __future__ import annotations
-
 from importlib import import_module
 from typing import TYPE_CHECKING
 

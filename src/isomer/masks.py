@@ -7,16 +7,16 @@ import cv2
 import numpy as np
 from numpy.typing import NDArray
 
-Mask = NDArray[np.bool_]
+type Mask = NDArray[np.bool_]
 """Whether each pixel belongs to an object, bool [H, W]."""
 
-Probability = NDArray[np.float32]
+type Probability = NDArray[np.float32]
 """Probability map, float32 [H, W] in [0, 1]."""
 
-Logits = NDArray[np.float32]
+type Logits = NDArray[np.float32]
 """Logits of an object, float32 [H, W]: positive on it."""
 
-Window = tuple[slice, slice]
+type Window = tuple[slice, slice]
 """Rows and columns of a part of the frame."""
 WHOLE: Window = (slice(None), slice(None))
 

@@ -10,7 +10,7 @@ import torch
 from isomer.model.checkpoint import save_model
 from isomer.model.network import Isomer
 
-WriteClip = Callable[[Path, Sequence[float]], Path]
+type WriteClip = Callable[[Path, Sequence[float]], Path]
 
 
 @pytest.fixture(scope="session")

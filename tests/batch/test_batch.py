@@ -33,7 +33,7 @@ from isomer.media.detection import VIDEO_SUFFIXES
 from isomer.pipeline import segment_video
 from isomer.system.files import lock_folder
 
-WriteClip = Callable[[Path, Sequence[float]], Path]
+type WriteClip = Callable[[Path, Sequence[float]], Path]
 
 QUICK_OPTIONS = {"size": 64, "backend": "torch", "tracking": 0, "detail": 0}
 QUICK = [f"--{name}={value}" for name, value in QUICK_OPTIONS.items()]

@@ -21,7 +21,7 @@ from isomer.media import OUTPUT_FORMATS, Frame
 from isomer.pipeline import Segmenter, segment_video
 from isomer.runtime import Backend
 
-WriteClip = Callable[[Path, Sequence[float]], Path]
+type WriteClip = Callable[[Path, Sequence[float]], Path]
 
 OBJECT_FORMATS = ("overlay", "palette", "coco", "youtube-vis", "cvat", "prompts")  # keep object IDs
 

@@ -16,7 +16,7 @@ from pathlib import Path
 from isomer.cli.main import main
 from isomer.errors import InputError
 
-Command = Sequence[str | bytes] | Callable[[], object]
+type Command = Sequence[str | bytes] | Callable[[], object]
 
 MAX_MEMORY = 1.5 * 2**30
 _MAX_ADDRESS_SPACE = 10 * 2**30  # bytes; protects the machine, and libraries reserve far more than they use

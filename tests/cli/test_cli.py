@@ -30,7 +30,7 @@ class Result(NamedTuple):
     err: str
 
 
-Run = Callable[..., Result]
+type Run = Callable[..., Result]
 
 QUICK = "--size=64", "--tracking=0", "--detail=0"
 

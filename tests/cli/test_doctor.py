@@ -32,8 +32,8 @@ from isomer.pipeline import segment_video
 from isomer.runtime import machine
 from isomer.weights import BUNDLED_WEIGHTS
 
-Capture = pytest.CaptureFixture[str]
-Patch = pytest.MonkeyPatch
+type Capture = pytest.CaptureFixture[str]
+type Patch = pytest.MonkeyPatch
 
 
 def report(capsys: Capture) -> dict:

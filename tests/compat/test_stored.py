@@ -26,7 +26,7 @@ from isomer.system.stored_formats import BATCH_MANIFEST
 STORED = Path(__file__).with_name("stored")
 DONE, QUEUED = "Ky5mZxJENoCRPf9A4LuGKA", "2RHiZVCv8wlOaf36LkFE6A"
 
-Change = Callable[[dict[str, Any]], object]
+type Change = Callable[[dict[str, Any]], object]
 
 
 def test_project_keeps_its_keys() -> None:

@@ -1,7 +1,5 @@
 """Interpolation between key frames, compared with known motion and with a loop over pixels."""
 
-from __future__ import annotations
-
 from itertools import pairwise
 from typing import TYPE_CHECKING
 

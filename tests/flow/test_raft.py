@@ -15,8 +15,8 @@ from isomer.errors import InputError, MissingPackageError
 from isomer.flow import DISFlow, Flow, RAFTFlow, create_flow
 from isomer.media import Frame
 
-Image = NDArray[np.uint8]
-Run = Callable[[Image, Image, int, int], Flow]
+type Image = NDArray[np.uint8]
+type Run = Callable[[Image, Image, int, int], Flow]
 """Computes the flow from source, target, size and iterations."""
 
 PAIRS = {"goat": 192, "bmx": 300}

@@ -13,7 +13,7 @@ from isomer.model.config import IsomerConfig
 from isomer.model.network import Isomer
 from isomer.model.zoo import create_model
 
-State = dict[str, torch.Tensor]
+type State = dict[str, torch.Tensor]
 
 
 @pytest.fixture(scope="module")

@@ -375,7 +375,7 @@ def test_keywords_for_editors_have_the_names_and_types_of_the_declarations():
         for name, kind in get_annotations(group, format=Format.STRING).items()
         if name in {item.name for item in dataclasses.fields(VideoOptions)}
     }
-    assert {name: kind.__forward_arg__ for name, kind in VideoKeywords.__annotations__.items()} == declared
+    assert get_annotations(VideoKeywords, format=Format.STRING) == declared
     assert {*SegmenterKeywords.__annotations__, "model"} >= get_options(SegmenterOptions).keys()
 
 

@@ -16,7 +16,7 @@ from isomer.errors import InputError
 
 torch = pytest.importorskip("torch")
 
-Capture = pytest.CaptureFixture[str]
+type Capture = pytest.CaptureFixture[str]
 
 
 @pytest.fixture(autouse=True)

@@ -19,7 +19,7 @@ from isomer.model.network import Isomer
 from isomer.pipeline import Segmenter
 from isomer.runtime.backends.pytorch import TorchBackend
 
-Image = NDArray[np.uint8]
+type Image = NDArray[np.uint8]
 
 
 def frames(images: list[Image]) -> list[Frame]:

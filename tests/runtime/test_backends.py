@@ -23,7 +23,7 @@ from isomer.runtime import create_backend
 from isomer.runtime.backends.pytorch import TorchBackend
 from isomer.runtime.exporting.export import export_network
 
-Image = NDArray[np.uint8]
+type Image = NDArray[np.uint8]
 
 _PACKAGES = {"openvino": ["openvino"], "onnx": ["onnxruntime", "onnx", "onnxscript"]}
 

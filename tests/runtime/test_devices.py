@@ -40,7 +40,7 @@ from isomer.runtime.probes import PROBES
 from isomer.runtime.self_test import run_on_device
 from isomer.weights import BUNDLED_WEIGHTS
 
-Patch = pytest.MonkeyPatch
+type Patch = pytest.MonkeyPatch
 IMAGES = np.random.default_rng(0).integers(0, 256, (1, 64, 64, 3), np.uint8)
 
 

@@ -29,7 +29,7 @@ try:
 except (ImportError, RuntimeError) as error:  # the test client raises the latter
     pytest.skip(f"the extra `serve` is not installed: {error}", allow_module_level=True)
 
-Start = Callable[..., TestClient]
+type Start = Callable[..., TestClient]
 
 
 def moving_square(count: int = 10, size: tuple[int, int] = (96, 64)) -> list[NDArray[np.uint8]]:

@@ -22,7 +22,7 @@ COUNT, CHANGES = 5, 12
 CENTERS = (40 / 192, 60 / 128), (152 / 192, 44 / 128)  # on both squares in every frame
 PROJECT = Path("two.isomer.json")
 
-Entry = dict[str, Any]
+type Entry = dict[str, Any]
 
 pytestmark = [pytest.mark.usefixtures("color_sam"), pytest.mark.filterwarnings("ignore:.*(changes|has) nothing")]
 

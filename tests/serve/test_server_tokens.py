@@ -21,7 +21,7 @@ from stand_ins.web import open_pages_with
 from isomer.cli.main import main
 from isomer.serve.access.browser import open_in_browser
 
-Run = Callable[..., tuple[str, Any]]
+type Run = Callable[..., tuple[str, Any]]
 needs_permissions = pytest.mark.skipif(os.name != "posix", reason="Windows has no such permissions")
 
 

@@ -38,7 +38,7 @@ from isomer.storage.patch import Patch
 from stand_ins.color_sam import ColorSam
 from stand_ins.networks import let_search_choose, use_tracker
 
-Values = NDArray[np.uint8]
+type Values = NDArray[np.uint8]
 
 
 class _Segmenter:

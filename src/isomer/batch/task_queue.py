@@ -12,7 +12,7 @@ from isomer.batch.shards import split
 from isomer.batch.worker import Failure, NeedsSharding, Outcome, ShardResult, Task, VideoResult
 from isomer.system.fingerprint import fingerprint
 
-ProgressCallback = Callable[[Video, VideoRecord, int], None]
+type ProgressCallback = Callable[[Video, VideoRecord, int], None]
 
 _log = logging.getLogger(__name__)
 

@@ -80,7 +80,7 @@ class Failure:
     error: str
 
 
-Result = VideoResult | NeedsSharding | ShardResult | Failure
+type Result = VideoResult | NeedsSharding | ShardResult | Failure
 
 
 @dataclass(frozen=True)

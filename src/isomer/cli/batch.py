@@ -4,8 +4,6 @@ The output folder has the same subfolders as the input. Its manifest.json has th
 the others continue, and the exit code is 1. If none fails but one is damaged, so that its outputs lack frames, it is 3.
 """
 
-from __future__ import annotations
-
 import argparse
 from contextlib import ExitStack
 from pathlib import Path

@@ -6,8 +6,6 @@ H are pixels if they are integers, otherwise fractions of the frame from 0 to 1.
 index, such as 80.
 """
 
-from __future__ import annotations
-
 import argparse
 from collections.abc import Callable
 from contextlib import ExitStack, nullcontext

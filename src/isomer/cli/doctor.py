@@ -4,8 +4,6 @@ It lists versions, backends, codecs and GPUs. It compares the answer of every ne
 frames, with stored ones. Add its output to a bug report. The exit code is 1 if a check fails.
 """
 
-from __future__ import annotations
-
 import argparse
 import json
 import platform

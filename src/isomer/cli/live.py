@@ -4,8 +4,6 @@ It drops frames rather than fall behind, and prints frames per second and latenc
 result on a local web page, which OBS can use as a browser source. -o writes it to files.
 """
 
-from __future__ import annotations
-
 import argparse
 import math
 import re

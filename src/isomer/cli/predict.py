@@ -4,8 +4,6 @@ The dataset has the layout of DAVIS, YouTube-VOS, FBMS, DAVSOD or <sequence>/<fr
 images, <sequence>/<frame>.png, for `isomer evaluate`. Run it again to resume.
 """
 
-from __future__ import annotations
-
 import argparse
 from collections.abc import Iterator
 from pathlib import Path

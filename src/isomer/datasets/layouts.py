@@ -50,7 +50,7 @@ _SYNONYMS = {
     **dict.fromkeys(("annotation", "annotations", "groundtruth", "gt", "label", "labels", "mask"), "masks"),
 }
 
-Purpose = Literal["train", "test"]
+type Purpose = Literal["train", "test"]
 
 _SPLITS: dict[Purpose, tuple[str, ...]] = {"train": ("train",), "test": ("test", "val")}
 """Prefixes of the folders with the split for a purpose, the first choice first."""
@@ -58,7 +58,7 @@ _SPLITS: dict[Purpose, tuple[str, ...]] = {"train": ("train",), "test": ("test",
 _OBJECT = re.compile("[1-9][0-9]?")
 
 
-Folders = dict[str, Path]
+type Folders = dict[str, Path]
 """Folders by the name of their sequence."""
 
 

@@ -28,7 +28,7 @@ from isomer.system.processes import process_pool
 from isomer.system.replacing import save_file
 from isomer.system.stored_formats import made_later
 
-Item = VideoSequence | tuple[Path, Path]
+type Item = VideoSequence | tuple[Path, Path]
 """A sequence, or an image and its mask."""
 
 _get_estimator = cache(create_flow)  # one per process: loading it can take longer than a pair

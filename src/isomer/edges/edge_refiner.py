@@ -49,7 +49,7 @@ _LINE = np.ones((5, 5), np.uint8)  # what is thinner is a rope or a spoke, and h
 _HAIR_GAIN = 1.25  # of the map of hair, which is timid at the tips of strands
 _SMOOTH_HAIR = 0.56  # fraction of that map for the first grid; with all of it, smooth hair and short fur get a haze
 
-RefineEdges = Callable[[Frame, Image, Image | None], SegmentedFrame]
+type RefineEdges = Callable[[Frame, Image, Image | None], SegmentedFrame]
 """Takes the next frame of a video, its map and its map of hair."""
 
 

@@ -11,7 +11,7 @@ from isomer.errors import InputError
 from isomer.evaluate.protocols import Protocol
 from isomer.media.frame_names import match_masks
 
-Missing = Literal["error", "zero", "skip"]
+type Missing = Literal["error", "zero", "skip"]
 """How to treat frames without prediction."""
 
 _MAX_LISTED = 5  # names in a message

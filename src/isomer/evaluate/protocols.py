@@ -22,7 +22,7 @@ STABILITY_SEQUENCES = (
 MASK_MEASURES = frozenset({"J", "F", "T"})
 """Measures of masks; the others are of saliency maps."""
 
-Frames = Literal["inner", "all"]
+type Frames = Literal["inner", "all"]
 """Annotated frames of a sequence: all, or the inner ones without the first and the last."""
 
 

@@ -10,7 +10,7 @@ from isomer.datasets.masks import MaskReader
 from isomer.evaluate.protocols import Protocol
 from isomer.metrics import sequence_score
 
-Curves = dict[str, NDArray[np.float64]]
+type Curves = dict[str, NDArray[np.float64]]
 """float64 [256], highest threshold first, by name: Fbeta, precision, recall, E, as far as they are measured."""
 
 

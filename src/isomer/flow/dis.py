@@ -11,7 +11,7 @@ from isomer.flow.warp import MAX_REMAP_SIDE
 from isomer.media import Frame
 from isomer.media.images.decoded import DecodedImage, as_decoded
 
-Preset = Literal["ultrafast", "fast", "medium"]
+type Preset = Literal["ultrafast", "fast", "medium"]
 
 _PRESETS = {
     "ultrafast": cv2.DISOPTICAL_FLOW_PRESET_ULTRAFAST,

@@ -7,7 +7,7 @@ from numpy.typing import NDArray
 
 from isomer.media import Frame
 
-Flow = NDArray[np.float32]
+type Flow = NDArray[np.float32]
 """Displacements (x, y) of all pixels, float32 [h, w, 2]."""
 
 

@@ -13,7 +13,7 @@ from isomer.runtime.network import load_network
 
 _STRIDE, _MIN_CELLS = 8, 8  # cells of 8 x 8 pixels; with fewer than 8 per side the coarsest level would be empty
 
-_Image = NDArray[np.uint8]
+type _Image = NDArray[np.uint8]
 
 
 class RAFTFlow:

@@ -24,7 +24,7 @@ from isomer.options.values import MIN_CROP
 
 _log = logging.getLogger(__name__)
 
-_Gray = NDArray[np.uint8]
+type _Gray = NDArray[np.uint8]
 
 _MAX_WAITING, _MAX_WAITING_PIXELS = 96, 2**26  # frames for which new bars are on trial, and their pixels together
 _SAMPLES = 64  # rows or columns that are read across each bar

@@ -20,7 +20,7 @@ HD_FRAME = 2**20
 LARGE_FRAME = 2**22
 """Pixels above which a frame takes so much memory that no stage should hold many."""
 
-Pixels = NDArray[np.unsignedinteger[Any]]
+type Pixels = NDArray[np.unsignedinteger[Any]]
 """Image with or without colors and alpha: uint8, or uint16 if the source has more than 8 bits per channel."""
 
 

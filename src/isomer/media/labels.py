@@ -6,7 +6,7 @@ import cv2
 import numpy as np
 from numpy.typing import NDArray
 
-LabelMap = NDArray[np.uint8]
+type LabelMap = NDArray[np.uint8]
 """Object ID at each pixel, uint8 [H, W]; 0 is background."""
 MAX_ID = 255
 

@@ -1,7 +1,5 @@
 """A frame with its masks."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from importlib.util import find_spec
@@ -22,6 +20,8 @@ from isomer.options.object_names import CATEGORY_IDS
 
 if TYPE_CHECKING:
     from supervision import Detections  # type: ignore[import-not-found, unused-ignore]
+
+type SupervisionDetections = Detections  # so that `inspect.signature` works without that package
 
 
 @dataclass(frozen=True, eq=False, kw_only=True)
@@ -95,7 +95,7 @@ class SegmentedFrame(Frame):
         """Return `labels`; if objects are not told apart, the mask is object 1."""
         return self.mask(threshold).view(np.uint8) if self.labels is None else self.labels
 
-    def to_supervision(self, threshold: float = VideoOptions.threshold) -> Detections:
+    def to_supervision(self, threshold: float = VideoOptions.threshold) -> SupervisionDetections:
         """Return the objects as detections of the package `supervision`.
 
         Args:

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 import numpy as np
 from numpy.typing import NDArray
 
-Words = NDArray[np.uint64]
+type Words = NDArray[np.uint64]
 """uint64 [..., H, ceil(W / 64)]: bit b of word k is the pixel of column 64 k + b; bits beyond W are 0."""
 
 _WORD = 64

@@ -24,7 +24,7 @@ class LevelValues:
     cutoffs: NDArray[np.int64]
 
 
-Scale = Callable[[int, int], LevelValues]
+type Scale = Callable[[int, int], LevelValues]
 """Function from the lowest and the highest level of a map to the values of its levels."""
 
 

@@ -4,9 +4,9 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field, fields
 from typing import Any, Literal, get_args
 
-EncoderName = Literal["mobilenet_v2", "efficientnet_lite0", "efficientnet_lite2", "mit_b0", "swin_tiny", "dinov2"]
-FusionName = Literal["isomer", "vanilla", "cst", "sgst", "published"]
-HeadName = Literal["mlp", "pyramid"]
+type EncoderName = Literal["mobilenet_v2", "efficientnet_lite0", "efficientnet_lite2", "mit_b0", "swin_tiny", "dinov2"]
+type FusionName = Literal["isomer", "vanilla", "cst", "sgst", "published"]
+type HeadName = Literal["mlp", "pyramid"]
 
 
 @dataclass(frozen=True)
@@ -33,9 +33,10 @@ class IsomerConfig:
     head: HeadName = "mlp"
 
     def __post_init__(self) -> None:
-        for key, names in (("encoder", EncoderName), ("fusion", FusionName), ("head", HeadName)):
-            if (name := getattr(self, key)) not in get_args(names):
-                raise ValueError(f"unknown {key} {name!r}; choose from {', '.join(get_args(names))}")
+        for key, alias in (("encoder", EncoderName), ("fusion", FusionName), ("head", HeadName)):
+            names = get_args(alias.__value__)
+            if (name := getattr(self, key)) not in names:
+                raise ValueError(f"unknown {key} {name!r}; choose from {', '.join(names)}")
         if not isinstance(self.hidden, dict) or any(type(width) is not int for width in self.hidden.values()):
             raise ValueError(f"hidden is {self.hidden!r}, not a number for each of some blocks")
 

@@ -8,7 +8,7 @@ from abc import ABC, abstractmethod
 import torch
 from torch import Tensor, nn
 
-_Layer = nn.Linear | nn.Conv2d
+type _Layer = nn.Linear | nn.Conv2d
 
 
 class HiddenBlock(nn.Module, ABC):

@@ -1,7 +1,5 @@
 """Models by name."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import replace
 from pathlib import Path
@@ -16,6 +14,8 @@ from isomer.weights.metadata import GRAPHS
 
 if TYPE_CHECKING:
     from isomer.model.network import Isomer
+
+type Network = Isomer  # so that `inspect.signature` works before PyTorch is imported
 
 _MODELS: dict[str, IsomerConfig] = {
     "isomer_efficientnet_lite2": IsomerConfig("efficientnet_lite2"),
@@ -52,7 +52,7 @@ def model_card(name: str) -> str:
     return NETWORKS[name].card.read_text(encoding="utf-8")
 
 
-def create_model(name_or_path: str | Path, pretrained: bool = True, fusion: FusionName | None = None) -> Isomer:
+def create_model(name_or_path: str | Path, pretrained: bool = True, fusion: FusionName | None = None) -> Network:
     """Build a network by its name, or read one from a file.
 
     Args:

@@ -27,7 +27,7 @@ _MIN_AREA = 0.1  # of a region whose head counts, as a fraction of the largest o
 # of one length per second squared. A start costs once.
 _HEAD_COST, _BODY_COST, _CENTER_COST, _MOVING_COST, _ACCELERATION_COST, _START_COST = 300, 100, 1, 1, 2, 2
 
-_Profile = NDArray[np.float64]  # a value for each cell, or for each position of the viewport
+type _Profile = NDArray[np.float64]  # a value for each cell, or for each position of the viewport
 
 
 def plan_path(

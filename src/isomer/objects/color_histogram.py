@@ -15,9 +15,9 @@ _AROUND = 0.1  # fraction of the diagonal up to which the background counts as a
 COLOR_COUNT = int(np.prod(_SHAPE))
 """Number of color indices."""
 
-ColorIndices = NDArray[np.uint16]
+type ColorIndices = NDArray[np.uint16]
 """Color index of each pixel, uint16 [H, W]."""
-ColorHistogram = NDArray[np.float32]
+type ColorHistogram = NDArray[np.float32]
 """Fraction of pixels with each color, float32 [COLOR_COUNT]; the sum is 1."""
 
 

@@ -9,9 +9,9 @@ from numpy.typing import NDArray
 from isomer.masks import Mask, find_window
 from isomer.objects.rules import RULES
 
-Point = tuple[float, float]
+type Point = tuple[float, float]
 """x from the left and y from the top, as fractions of the frame."""
-Box = tuple[float, float, float, float]
+type Box = tuple[float, float, float, float]
 """x, y, width and height, as fractions of the frame."""
 
 _FRINGE = 0.05  # width of the fringe around a mask, as a fraction of the square root of its area

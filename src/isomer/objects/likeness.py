@@ -28,7 +28,7 @@ _MAX_LIGHT = np.array([0.35, 0.08, 0.08])  # change of a color that another ligh
 _COLOR_SCALE = np.array([1, 4, 4])  # hue tells more than brightness
 _COLOR_WEIGHT = 0.29  # in the likeness; the rest is that of the shapes
 
-Describe = Callable[[NDArray[np.uint8]], NDArray[np.float32]]
+type Describe = Callable[[NDArray[np.uint8]], NDArray[np.float32]]
 """Function from a square RGB image to the features of its patches, [h, w, n]."""
 
 

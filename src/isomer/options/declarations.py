@@ -4,8 +4,6 @@
 the server and a batch offer the same ones. An option that is None by default has the value of the quality preset.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass, fields, replace
 from pathlib import Path
@@ -21,12 +19,13 @@ from isomer.options.presets import QUALITY_PRESETS, FlowEstimator, QualityPreset
 from isomer.options.spelling import spell_words
 from isomer.options.values import parse_aspect, parse_crop, parse_fps
 from isomer.weights import FREE_LICENSES
-from isomer.weights.metadata import describe_model
+from isomer.weights.metadata import Model, describe_model
 
 if TYPE_CHECKING:
     from isomer.masks import Window
-    from isomer.model.network import Isomer
     from isomer.runtime.backend import Backend
+
+type BackendChoice = str | Backend
 
 BACKENDS = ("auto", "openvino", "onnx", "torch")
 PRECISIONS = ("auto", "int8", "float")
@@ -58,7 +57,7 @@ class SegmenterOptions(OptionGroup):
         choices=tuple(QUALITY_PRESETS),
         metavar="Q",
     )
-    model: str | Path | Isomer | None = option(  # noqa: RUF009 (it declares a field)
+    model: Model | None = option(  # noqa: RUF009 (it declares a field)
         None,
         "model name, or a checkpoint, ONNX or OpenVINO file",
         kind=str,
@@ -75,7 +74,7 @@ class SegmenterOptions(OptionGroup):
         unit=" pixels",
         default_text=_preset_text("size"),
     )
-    backend: str | Backend = option(  # noqa: RUF009
+    backend: BackendChoice = option(  # noqa: RUF009
         "auto",
         "inference backend: openvino, onnx, torch, or auto for the fastest",
         choices=BACKENDS,

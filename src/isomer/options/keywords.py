@@ -4,24 +4,19 @@ Editors and type checkers read the names and types below, because they cannot de
 them equal to the declarations. Defaults, ranges and descriptions stand only there.
 """
 
-from __future__ import annotations
-
 import inspect
 import textwrap
 from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import fields
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, TypedDict
+from typing import Any, TypedDict
 
 from isomer.errors import suggestion
-from isomer.options.declarations import VideoOptions
+from isomer.options.declarations import BackendChoice, VideoOptions
 from isomer.options.object_selector import format_point
 from isomer.options.option_group import get_options
-
-if TYPE_CHECKING:
-    from isomer.model.network import Isomer
-    from isomer.options.presets import FlowEstimator
-    from isomer.runtime.backend import Backend
+from isomer.options.presets import FlowEstimator
+from isomer.weights.metadata import Model
 
 
 class SegmenterKeywords(TypedDict, total=False):
@@ -29,7 +24,7 @@ class SegmenterKeywords(TypedDict, total=False):
 
     quality: str
     size: int | None
-    backend: str | Backend
+    backend: BackendChoice
     device: str
     flow: str | FlowEstimator | None
     max_step: int
@@ -76,7 +71,7 @@ class LayerKeywords(TypedDict, total=False):
 class VideoKeywords(SegmenterKeywords, LayerKeywords, total=False):
     """The keywords of `isomer.segment_video`."""
 
-    model: str | Path | Isomer | None
+    model: Model | None
     threshold: float
     fill_holes: bool
     min_area: int

@@ -7,7 +7,7 @@ from typing import Any, Literal, get_args
 
 from isomer.options.object_names import find_name, suggest_names
 
-SelectionRule = Literal["largest", "longest", "center", "all"]
+type SelectionRule = Literal["largest", "longest", "center", "all"]
 
 _STORED_SPELLINGS = {"centre": "center"}  # a batch that resumes compares its rules with those in its manifest
 
@@ -70,7 +70,7 @@ class ObjectName:
     name: str  # a key of `isomer.options.object_names.CATEGORY_IDS`
 
 
-ObjectSelector = int | FramePoint | ObjectName | SelectionRule
+type ObjectSelector = int | FramePoint | ObjectName | SelectionRule
 """Object ID, a point on the object, a name, or a rule."""
 
 
@@ -81,7 +81,7 @@ def parse_selector(text: str) -> ObjectSelector:
         ValueError: The text is none of these; the message says what is wrong.
     """
     text = _STORED_SPELLINGS.get(text, text)
-    if text in get_args(SelectionRule):
+    if text in get_args(SelectionRule.__value__):
         return text  # type: ignore[return-value]
     if "@" in text:
         return parse_point(text)
@@ -90,7 +90,7 @@ def parse_selector(text: str) -> ObjectSelector:
     if not (text.isascii() and text.isdigit()):
         if nearest := suggest_names(text):
             raise ValueError(f"no such name (did you mean {' or '.join(nearest)}?); isomer models detr lists all")
-        *rules, last = get_args(SelectionRule)
+        *rules, last = get_args(SelectionRule.__value__)
         raise ValueError(
             f"must be an object ID, a point such as 0.42,0.55@3.2s, {', '.join(rules)} or {last}; "
             "or a name such as person, which isomer models detr lists"

@@ -1,25 +1,20 @@
 """The qualities: each is a set of values for the options that the user leaves open."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import KW_ONLY, dataclass
-from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from isomer.weights import DEFAULT_MODEL
+from isomer.weights.metadata import Model
 
-if TYPE_CHECKING:
-    from isomer.model.network import Isomer
-
-FlowEstimator = Callable[..., Any]  # `isomer.flow.FlowEstimator`, whose module imports this one
+type FlowEstimator = Callable[..., Any]  # `isomer.flow.FlowEstimator`, whose module imports this one
 
 
 @dataclass(frozen=True)
 class QualityPreset:
     """Option values of one quality preset."""
 
-    model: str | Path | Isomer = DEFAULT_MODEL
+    model: Model = DEFAULT_MODEL
     size: int = 384
     flow: str | FlowEstimator = "dis"
     key_interval: int = 48

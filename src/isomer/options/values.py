@@ -1,7 +1,5 @@
 """Frame rates, ratios and parts of a frame as users type them."""
 
-from __future__ import annotations
-
 import re
 import unicodedata
 from fractions import Fraction

@@ -1,7 +1,5 @@
 """Network inputs of sample videos, from which the ranges of a quantized network are measured."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING

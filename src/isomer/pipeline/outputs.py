@@ -36,7 +36,7 @@ from isomer.system.prefetch import prefetch
 from isomer.system.progress import show_progress
 from isomer.system.steps import REFINING, SEGMENTING, count_items, plan_frames
 
-SegmentedFrames = Generator[SegmentedFrame]
+type SegmentedFrames = Generator[SegmentedFrame]
 
 _LOWEST_THRESHOLD = 0.1  # lowest probability at which the network may have found an object
 

@@ -19,7 +19,7 @@ from isomer.pipeline.hiding.objects import lacks_search, view_results
 from isomer.pipeline.storage.store import finish_tracking, open_session
 from isomer.storage import Results
 
-Location = str | tuple[float, float, int | float | str]
+type Location = str | tuple[float, float, int | float | str]
 """A point with its time, such as `"0.42,0.55@3.2s"` or `(538, 396, 80)`."""
 
 

@@ -1,11 +1,8 @@
 """Segment frames in memory."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Generator, Iterator
 from dataclasses import replace
-from pathlib import Path
-from typing import TYPE_CHECKING, Unpack
+from typing import Unpack
 
 from isomer.errors import InputError
 from isomer.flow.network_input import NetworkInput
@@ -13,17 +10,14 @@ from isomer.media import SegmentedFrame
 from isomer.options import VideoOptions
 from isomer.options.keywords import SegmenterKeywords, read_keywords, show_keywords
 from isomer.options.option_group import get_options
-from isomer.pipeline.frames.checked_frames import CheckedFrames, open_capture
+from isomer.pipeline.frames.checked_frames import CheckedFrames, Frames, open_capture
 from isomer.pipeline.frames.fork_guard import check_process
 from isomer.pipeline.map_task import MapTask
 from isomer.pipeline.outputs import SegmentedFrames, feed_frames, segment_frames
 from isomer.pipeline.points import Location, check_location
 from isomer.pipeline.storage.store import load_stream
 from isomer.runtime import Runtime
-
-if TYPE_CHECKING:
-    from isomer.model.network import Isomer  # importing PyTorch takes longer than OpenVINO's first mask
-    from isomer.pipeline.frames.checked_frames import Frames
+from isomer.weights.metadata import Model
 
 
 @show_keywords(SegmenterKeywords)
@@ -41,7 +35,7 @@ class Segmenter:
             a segmenter.
     """
 
-    def __init__(self, model: str | Path | Isomer | None = None, **options: Unpack[SegmenterKeywords]) -> None:
+    def __init__(self, model: Model | None = None, **options: Unpack[SegmenterKeywords]) -> None:
         self._options = read_keywords("Segmenter", options, SegmenterKeywords, model=model)
         check_process()
         self.runtime = Runtime.from_options(self._options)

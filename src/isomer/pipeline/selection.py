@@ -18,7 +18,7 @@ from isomer.storage import Results
 _MARGIN = 0.5  # seconds by which the object of a sticker may come later than expected
 
 
-Correct = Callable[[Iterable[Frame], Results, VideoOptions, Collection[int]], None]
+type Correct = Callable[[Iterable[Frame], Results, VideoOptions, Collection[int]], None]
 """Corrects the finished results of some frames, given the options and the IDs of the object at `at`."""
 
 

@@ -20,7 +20,7 @@ from isomer.pipeline.titles import fix_title
 from isomer.pipeline.viewports import add_viewports
 from isomer.storage import Results
 
-Outputs = Sequence[tuple[OutputFormat, Path]]
+type Outputs = Sequence[tuple[OutputFormat, Path]]
 
 
 def segment_to_outputs(

@@ -1,7 +1,5 @@
 """Interface of the backends."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import TYPE_CHECKING, Protocol
 

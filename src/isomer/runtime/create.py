@@ -1,7 +1,5 @@
 """Creating a backend by name, or the fastest one on this machine."""
 
-from __future__ import annotations
-
 import logging
 import sys
 from collections.abc import Callable

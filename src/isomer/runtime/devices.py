@@ -1,7 +1,5 @@
 """Where networks run: the user's choice of backend and device, and what this machine offers."""
 
-from __future__ import annotations
-
 import re
 import sys
 from ctypes.util import find_library

@@ -15,7 +15,7 @@ from numpy.typing import NDArray
 
 from isomer.weights import BUNDLED_WEIGHTS
 
-Inputs = dict[str, NDArray[Any]]
+type Inputs = dict[str, NDArray[Any]]
 
 ANSWERS = BUNDLED_WEIGHTS / "answers.npz"
 """A rendered `image` of a car with its `mask`, and samples of each output under the name `GRAPH.NUMBER`."""

@@ -20,7 +20,7 @@ from isomer.runtime.machine import describe_processor
 from isomer.runtime.probes import PROBES, Inputs, compare_samples, measure_error, take_samples
 from isomer.runtime.ways import BundledGraph, Way
 
-NetworkFunction = Callable[[Inputs], list[NDArray[np.float32]]]
+type NetworkFunction = Callable[[Inputs], list[NDArray[np.float32]]]
 """Function from the inputs by name to the outputs; several threads may call it."""
 
 TOLERANCES = {"float32": 0.01, "float16": 0.1, "bfloat16": 0.3, "int8": 0.4}

@@ -8,7 +8,7 @@ from numpy.typing import NDArray
 
 from isomer.media.labels import LabelMap, resize_labels
 
-Values = NDArray[np.uint8]
+type Values = NDArray[np.uint8]
 """Probability map times 255, uint8 [h, w]."""
 
 

@@ -7,7 +7,7 @@ from contextlib import ExitStack, contextmanager
 from contextvars import ContextVar
 from typing import Any
 
-_Records = tuple[list[Warning], ...]
+type _Records = tuple[list[Warning], ...]
 
 _own: ContextVar[_Records] = ContextVar("lists for the warnings of this run", default=())
 _running: dict[int, list[Warning]] = {}  # the lists of all runs of this process, by their `id`

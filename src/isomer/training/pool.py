@@ -24,7 +24,7 @@ _DEGRADED = 0.5  # fraction of the flows that are estimated on frames with blur,
 _OVEREXPOSED = 0.1  # fraction of the frames in which light clothes lose their folds, and look like a white wall
 
 # Two frames, the mask of all objects in the first, that of the main ones, and the files.
-_Pair = tuple[Image, Image, NDArray[np.uint8], NDArray[np.uint8], tuple[str, ...]]
+type _Pair = tuple[Image, Image, NDArray[np.uint8], NDArray[np.uint8], tuple[str, ...]]
 
 
 class PooledSamples(TrainingSamples):

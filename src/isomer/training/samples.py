@@ -37,7 +37,7 @@ _STRIDE = 32  # the sides of wide and tall samples are multiples of the encoders
 _ATTEMPTS = 10  # maximum number of unreadable images in a row
 
 # Two frames, the mask of the first, the exact or stored flow if it is to be used, and the files.
-_Pair = tuple[Image, Image, NDArray[np.uint8], Flow | None, tuple[str, ...]]
+type _Pair = tuple[Image, Image, NDArray[np.uint8], Flow | None, tuple[str, ...]]
 
 
 @dataclass(frozen=True)

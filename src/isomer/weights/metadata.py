@@ -1,7 +1,5 @@
 """What a main network states about itself. It is read without PyTorch, and never guessed from a name."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, NamedTuple
@@ -11,6 +9,9 @@ from isomer.weights import NETWORKS
 
 if TYPE_CHECKING:
     from isomer.model.network import Isomer
+
+type Model = str | Path | Isomer
+"""A model's name, its file, or a network. Signatures with this alias can be read without importing PyTorch."""
 
 HEADER = "isomer"
 """Entry of a safetensors header with all that Isomer stores; the order of several entries would vary."""
@@ -27,7 +28,7 @@ class ModelMetadata(NamedTuple):
     is_from_paper: bool = False  # whether it is one of the two networks of the paper
 
 
-def describe_model(model: str | Path | Isomer) -> ModelMetadata:
+def describe_model(model: Model) -> ModelMetadata:
     """Return the metadata of a model's name, file or network. An unreadable file has none: loading it reports why."""
     if not isinstance(model, (str, Path)):
         return ModelMetadata(model.metadata.get("license", ""), model.config.encoder in _PAPER_ENCODERS)

@@ -9,7 +9,7 @@ from isomer.media import Frame, RenderOptions, SegmentedFrame
 from isomer.media.drawing import rendering
 from isomer.media.drawing.foreground import cut_out, place_over
 
-Image = NDArray[np.uint8]
+type Image = NDArray[np.uint8]
 
 
 def segmented_frame(

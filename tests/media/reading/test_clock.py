@@ -11,7 +11,7 @@ from hypothesis import strategies as st
 
 from isomer.media.reading.timestamps import FrameTimestamps
 
-Timestamps = tuple[int | None, int | None, int]
+type Timestamps = tuple[int | None, int | None, int]
 TICK = Fraction(1, 1000)
 
 

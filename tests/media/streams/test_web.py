@@ -155,7 +155,7 @@ def site(tmp_path_factory: pytest.TempPathFactory) -> Path:
     return folder
 
 
-Serve = Callable[..., Server]
+type Serve = Callable[..., Server]
 
 
 @pytest.fixture

@@ -21,7 +21,7 @@ from isomer.runtime import Backend
 
 WIDTH, HEIGHT = 160, 96
 
-Trajectory = Callable[[int], tuple[float, float]]
+type Trajectory = Callable[[int], tuple[float, float]]
 
 
 @dataclass(frozen=True)

@@ -25,7 +25,7 @@ from isomer.model.network import Isomer
 from isomer.pipeline import Segmenter
 from isomer.pipeline.frames.checked_frames import open_capture, validate_frames
 
-RGBImage = NDArray[np.uint8]
+type RGBImage = NDArray[np.uint8]
 
 
 @pytest.fixture(scope="module")

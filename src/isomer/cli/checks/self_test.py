@@ -5,8 +5,6 @@ because other versions of OpenCV render them differently. The middle frame is in
 tests the flow too.
 """
 
-from __future__ import annotations
-
 import tempfile
 import time
 from pathlib import Path

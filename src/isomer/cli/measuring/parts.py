@@ -1,7 +1,5 @@
 """Timing of the parts of the network: encoders, fusion modules and head."""
 
-from __future__ import annotations
-
 import re
 import time
 from collections import defaultdict
@@ -20,8 +18,8 @@ if TYPE_CHECKING:
     from isomer.runtime.backends.openvino import OpenVINOBackend
     from isomer.runtime.backends.pytorch import TorchBackend
 
-Images = NDArray[np.uint8]
-PartTimer = Callable[[Images, Images], dict[str, float]]
+type Images = NDArray[np.uint8]
+type PartTimer = Callable[[Images, Images], dict[str, float]]
 """Function that runs a batch of frames and flow images, as a `Backend`, and returns the seconds by part."""
 
 _PART = re.compile(r"\bnetwork\.(\w+)")  # a part in the names of an exported `Uint8Network`

@@ -1,7 +1,5 @@
 """Timing of the pipeline and its stages."""
 
-from __future__ import annotations
-
 import os
 import platform
 import sys

@@ -10,7 +10,7 @@ from isomer.datasets.synthetic.composition import Composition, Kind, blend
 from isomer.datasets.synthetic.scene import Image, Mask
 from isomer.media.annotations.mask_image import UNKNOWN
 
-_Field = NDArray[np.float32]  # motion in pixels on a coarse grid, [h, w, 2]
+type _Field = NDArray[np.float32]  # motion in pixels on a coarse grid, [h, w, 2]
 
 _COARSE = 4  # pixels per cell of a field
 # Prominence from which an object at rest is a main one beside others that move.

@@ -10,9 +10,9 @@ from numpy.typing import NDArray
 from isomer.datasets.synthetic.motion import Matrix, Motion, bounce, similarity
 from isomer.datasets.synthetic.scene import Image, Layer, Mask, Scene
 
-_Field = NDArray[np.float32]
-_Color = tuple[float, float, float]
-_Points = Sequence[tuple[float, float]]
+type _Field = NDArray[np.float32]
+type _Color = tuple[float, float, float]
+type _Points = Sequence[tuple[float, float]]
 
 
 def draw_scene(rng: np.random.Generator, size: tuple[int, int] = (854, 480)) -> Scene:

@@ -13,7 +13,7 @@ import numpy as np
 
 from isomer.datasets.synthetic.scene import Image, Mask
 
-Kind = Literal["person", "animal", "vehicle", "thing"]
+type Kind = Literal["person", "animal", "vehicle", "thing"]
 
 
 @dataclass(frozen=True)

@@ -6,13 +6,13 @@ from dataclasses import dataclass
 import numpy as np
 from numpy.typing import NDArray
 
-Matrix = NDArray[np.float64]  # 3x3, homogeneous
-Point = tuple[float, float]
+type Matrix = NDArray[np.float64]  # 3x3, homogeneous
+type Point = tuple[float, float]
 
-Movement = Callable[[float], Matrix]
+type Movement = Callable[[float], Matrix]
 """Function that returns the transform from pixels of frame 0 to a time."""
 
-Displacement = Callable[[float], NDArray[np.float32]]
+type Displacement = Callable[[float], NDArray[np.float32]]
 """Function that returns the offset from each pixel to the point it shows at a time, float32 [H, W, 2], in pixels."""
 
 

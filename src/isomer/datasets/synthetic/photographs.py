@@ -68,7 +68,7 @@ class Photographs:
                 photographs.append(Photograph(files, weight / len(folder), name, float(mask.mean()), *shape))
         whole = [each for each in photographs if each.is_whole]
         groups: dict[str, list[Photograph]] = {
-            kind: [each for each in whole if each.kind == kind] for kind in get_args(Kind)
+            kind: [each for each in whole if each.kind == kind] for kind in get_args(Kind.__value__)
         }
         groups["ridden"] = [each for each in whole if each.name in _RIDDEN]
         groups["bust"] = [each for each in photographs if each.is_bust and each.kind in ("person", "animal")]

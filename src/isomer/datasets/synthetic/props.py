@@ -13,7 +13,7 @@ from numpy.typing import NDArray
 from isomer.datasets.synthetic.motion import Point
 from isomer.datasets.synthetic.scene import Image, Mask
 
-Rectangle = tuple[int, int, int, int]
+type Rectangle = tuple[int, int, int, int]
 """Left, top, width and height."""
 
 _SKIN = (30, 135, 80), (255, 175, 128)  # lowest and highest YCrCb; the chroma is alike for all tones

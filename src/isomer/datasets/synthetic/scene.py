@@ -11,8 +11,8 @@ from numpy.typing import NDArray
 
 from isomer.datasets.synthetic.motion import Displacement, Matrix, Motion, Movement
 
-Image = NDArray[np.uint8]
-Mask = NDArray[np.uint8]
+type Image = NDArray[np.uint8]
+type Mask = NDArray[np.uint8]
 
 
 @dataclass(frozen=True)

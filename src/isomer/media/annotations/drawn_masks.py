@@ -27,7 +27,7 @@ _UPLOAD_PREFIX = re.compile("[0-9a-f]{8}-(?=.)")
 ID_ATTRIBUTE = "object_id"
 """Attribute of a shape that holds its object ID. CVAT keeps attributes, whereas it numbers tracks anew."""
 
-Segmentation = Any
+type Segmentation = Any
 """Shape of an object as COCO has it: polygons [[x, y, x, y, ...], ...] or run lengths (`RLE`)."""
 
 

@@ -7,7 +7,7 @@ import cv2
 import numpy as np
 from numpy.typing import NDArray
 
-Polygon = NDArray[np.float64]
+type Polygon = NDArray[np.float64]
 """Corners (x, y), float64 [N, 2]. Pixel (0, 0) spans 0 to 1, so whole numbers are corners of pixels."""
 
 

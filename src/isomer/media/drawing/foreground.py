@@ -18,9 +18,9 @@ from isomer.media.images.decoded import halve_window
 from isomer.media.images.tiles import Tiles, find_tiles
 from isomer.media.images.yuv import BLACK, halve
 
-Layer = Sequence[NDArray[Any]]
+type Layer = Sequence[NDArray[Any]]
 """The contiguous planes of an image: one of RGB, uint8 or uint16 [H, W, 3], or three of `isomer.media.images.yuv`."""
-Values = NDArray[np.float32]
+type Values = NDArray[np.float32]
 
 _CELLS = 8_000  # most cells of the grid
 _TILE = 8  # side of the tiles in pixels of the frame; smaller ones take longer to find

@@ -132,9 +132,9 @@ class RenderOptions(MaskAdjustments):
 
 DEFAULT_RENDER_OPTIONS = RenderOptions()
 
-Renderer = Callable[[SegmentedFrame, RenderOptions], Pixels]
+type Renderer = Callable[[SegmentedFrame, RenderOptions], Pixels]
 """Function that renders the image of a segmented frame."""
-_ImageReader = Callable[[SegmentedFrame], tuple[Layer, ColorSpace]]
+type _ImageReader = Callable[[SegmentedFrame], tuple[Layer, ColorSpace]]
 
 
 def render_mask(frame: SegmentedFrame, options: RenderOptions) -> NDArray[np.uint8]:

@@ -16,7 +16,7 @@ from isomer.masks import find_window
 from isomer.media.images.yuv import Coding, halve, to_yuv_matrix
 from isomer.media.screen import find_screen, measure_tint
 
-_Values = NDArray[np.float32]
+type _Values = NDArray[np.float32]
 
 _SAMPLES = 32  # rows and columns of the pixels in which the screen is sought
 _RIM = 0.012  # width of the rim, as a fraction of the square root of the frame's area

@@ -14,8 +14,8 @@ from isomer.media.images.resize import downscale
 from isomer.media.images.yuv import Coding, Planes, recode, to_rgb_matrix, to_video_frame
 from isomer.media.lazy import LazyArray
 
-Image = NDArray[np.uint8]
-Size = tuple[int, int]
+type Image = NDArray[np.uint8]
+type Size = tuple[int, int]
 """Width and height in pixels."""
 
 

@@ -9,7 +9,7 @@ from av import VideoFrame
 from av.video.plane import VideoPlane
 from numpy.typing import NDArray
 
-Planes = list[NDArray[np.uint8]]
+type Planes = list[NDArray[np.uint8]]
 """Luma [H, W], blue and red chroma [H / 2, W / 2] and maybe alpha [H, W]; contiguous, and BT.709 with limited range
 unless a `Coding` comes with them."""
 

@@ -1,7 +1,5 @@
 """An animated WebP as a source of frames, decoded by Pillow; FFmpeg reads only its first image."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from fractions import Fraction
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Find fonts: in a file, or by name among those that are installed. HarfBuzz reads them."""
 
-from __future__ import annotations
-
 import os
 import re
 import struct

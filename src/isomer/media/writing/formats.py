@@ -62,7 +62,7 @@ from isomer.system.files import FileTransaction
 from isomer.system.replacing import refuse_foreign, refuse_project
 from isomer.system.timing import timed
 
-OpenWriter = Callable[[Path, Source, FileTransaction], FrameWriter]
+type OpenWriter = Callable[[Path, Source, FileTransaction], FrameWriter]
 """Function that opens a writer; see `FrameWriter`."""
 
 

@@ -31,7 +31,7 @@ from isomer.system.files import FileTransaction
 from isomer.system.spool import Spool
 from isomer.system.steps import FITTING, advance
 
-_Images = Sequence[Callable[[], NDArray[np.uint8]]]
+type _Images = Sequence[Callable[[], NDArray[np.uint8]]]
 """Functions that read the images of an animation, RGBA [H, W, 4]."""
 
 _MAX_FPS = 30  # Telegram's limit; it also keeps each image above the 8 ms that WhatsApp requires

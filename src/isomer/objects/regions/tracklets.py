@@ -49,7 +49,7 @@ _MAX_COMPARED = 600  # the largest tracklets are compared with each other, the r
 # box of a group has the minimum of each.
 _SUM_COLUMNS, _COLUMNS = 3, 7
 
-_Gaps = tuple["array[int]", "array[float]"]  # frames in which two tracklets are visible, and pixels between them
+type _Gaps = tuple[array[int], array[float]]  # frames in which two tracklets are visible, and pixels between them
 
 
 @dataclass

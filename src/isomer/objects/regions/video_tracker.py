@@ -28,7 +28,7 @@ from isomer.options import VideoOptions
 from isomer.runtime import Runtime
 from isomer.system.spool import Spool
 
-ReadImage = Callable[[int], NDArray[np.uint8]]
+type ReadImage = Callable[[int], NDArray[np.uint8]]
 """Returns the RGB image of the frame at a position."""
 
 _UNSEEN = Arrival(np.zeros((1, 1, 3), np.uint8), np.zeros((1, 1), bool))  # an object that is like no other

@@ -1,7 +1,5 @@
 """Check the frames that a user passes to `Segmenter`."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from pathlib import Path
 from typing import TYPE_CHECKING, cast
@@ -20,8 +18,8 @@ from isomer.objects.cropping import crop_frames
 if TYPE_CHECKING:
     from PIL.Image import Image
 
-    AnyFrame = Frame | NDArray[np.uint8] | Image
-    Frames = Iterable[AnyFrame] | cv2.VideoCapture
+type AnyFrame = Frame | NDArray[np.uint8] | Image
+type Frames = Iterable[AnyFrame] | cv2.VideoCapture
 
 _EXPECTED = "pass RGB images, uint8 [H, W, 3]"
 _TO_UINT8 = {

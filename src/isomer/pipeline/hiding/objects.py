@@ -26,7 +26,7 @@ from isomer.pipeline.hiding.matching import (
 )
 from isomer.storage.results import Origin, Results
 
-Selectors = Sequence[str | int]
+type Selectors = Sequence[str | int]
 """Values of `keep` or `drop`."""
 
 

@@ -16,7 +16,7 @@ from isomer.pipeline.maps.key_intervals import KeyFrame
 from isomer.runtime.networks.hair import widen_map
 from isomer.system.timing import timed
 
-_Layers = Sequence[FilledFrame]
+type _Layers = Sequence[FilledFrame]
 """The maps of a frame: those of the main object, and then those of all objects if these differ."""
 
 

@@ -15,7 +15,7 @@ from isomer.media.screen import SCREEN_TINT, Screen, find_screen, measure_tint
 from isomer.objects.frame_maps import FrameMaps
 from isomer.objects.geometry import coverage
 
-_Values = NDArray[np.float32]
+type _Values = NDArray[np.float32]
 
 _COARSE = 32, 32  # cells in which the screen is sought, and its uneven light is measured
 _SAMPLED = 128, 128  # pixels of which these are the means; reading all would cost every video time

@@ -16,7 +16,7 @@ from isomer.pipeline.maps.key_intervals import KeyFrame
 from isomer.pipeline.maps.map_memory import PERSISTENCE
 from isomer.system.timing import timed
 
-_Sum = NDArray[np.float32]
+type _Sum = NDArray[np.float32]
 """Weighted sum of maps and sum of their weights, [2, h, w], at the resolution of the flow, which is as good."""
 
 

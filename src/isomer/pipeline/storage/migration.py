@@ -45,7 +45,7 @@ from isomer.system.zips import open_zip
 
 _LIST = "list.json"  # entry of a job's zip with the times of the frames, or with the objects
 
-_ReadCorrected = Callable[[str], bytes]
+type _ReadCorrected = Callable[[str], bytes]
 """Returns the zip of corrected frames that has a digest in its name; raises one of `DAMAGE` if there is none."""
 
 

@@ -34,7 +34,7 @@ _PLANES = "alpha", "is_far"  # of a `Matte`
 _PACK_BITS = 32773  # TIFF's number for run lengths
 _MAX_BYTES = MAX_BYTES // 4  # beyond which no more are kept: they would push out maps of other videos, which cost more
 
-_Writer = Generator[None, tuple[Matte, bytes] | None]
+type _Writer = Generator[None, tuple[Matte, bytes] | None]
 
 
 class StoredEdges(ExitStack):

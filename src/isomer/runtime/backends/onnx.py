@@ -1,7 +1,5 @@
 """ONNX Runtime backend, for processors without OpenVINO and for CUDA, CoreML and DirectML."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from pathlib import Path
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """OpenVINO backend, the fastest on Intel and AMD processors."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from functools import lru_cache, partial
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Conversion from PyTorch to OpenVINO, ONNX and `torch.export`, for any batch and any multiple of the stride."""
 
-from __future__ import annotations
-
 import ast
 import json
 import logging

@@ -27,7 +27,7 @@ from isomer.runtime.exporting.conversion import (
 from isomer.system.files import report_write_errors
 
 _TOLERANCE = 1e-3
-_Runner = Callable[[NDArray[np.generic], NDArray[np.generic]], NDArray[np.float32]]
+type _Runner = Callable[[NDArray[np.generic], NDArray[np.generic]], NDArray[np.float32]]
 
 
 class Format(NamedTuple):

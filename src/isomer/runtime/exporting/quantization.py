@@ -1,7 +1,5 @@
 """Conversion of networks to 8-bit integers for OpenVINO, by post-training quantization with NNCF."""
 
-from __future__ import annotations
-
 import logging
 import sys
 import tempfile
@@ -24,7 +22,7 @@ if TYPE_CHECKING:
     import openvino as ov
 
 
-Sample = tuple[NDArray[np.uint8], NDArray[np.uint8]]
+type Sample = tuple[NDArray[np.uint8], NDArray[np.uint8]]
 """A frame and its flow image at the network's input size, uint8 [1, H, W, 3] each."""
 
 _TEST_INTERVAL = 4  # every fourth sample is for the comparison

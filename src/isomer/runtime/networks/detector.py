@@ -39,7 +39,7 @@ class Detection(NamedTuple):
         return max(self.names, key=self.names.__getitem__)
 
 
-Detect = Callable[[NDArray[np.uint8]], list[Detection]]
+type Detect = Callable[[NDArray[np.uint8]], list[Detection]]
 """Function from an RGB image to its things, as `Detector`."""
 
 

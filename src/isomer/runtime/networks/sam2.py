@@ -42,7 +42,7 @@ class PointKind(IntEnum):
     BOTTOM_RIGHT = 3
 
 
-PromptPoint = tuple[float, float, PointKind]
+type PromptPoint = tuple[float, float, PointKind]
 """x and y as fractions of the image's sides, and what is there."""
 
 

@@ -44,13 +44,15 @@ _UPLOAD = {
 _SECONDS = BeforeValidator(lambda value: read_number(str(value), float, " seconds"))
 
 QualityName = Enum("QualityName", {name: name for name in QUALITY_PRESETS}, type=str)  # type: ignore[misc]
-Quality = Annotated[
+type Quality = Annotated[
     QualityName, Query(description=get_options(VideoOptions)["quality"].description), accept_spellings("quality")
 ]
-Names = Annotated[bool, Query(description="find the objects with the detector, and name them")]
-Commercial = Annotated[bool, Query(description="refuse weights and projects that rule out commercial use")]
-Start = Annotated[float, Query(ge=0, allow_inf_nan=False, description="first second of the video to segment"), _SECONDS]
-End = Annotated[
+type Names = Annotated[bool, Query(description="find the objects with the detector, and name them")]
+type Commercial = Annotated[bool, Query(description="refuse weights and projects that rule out commercial use")]
+type Start = Annotated[
+    float, Query(ge=0, allow_inf_nan=False, description="first second of the video to segment"), _SECONDS
+]
+type End = Annotated[
     float | None, Query(gt=0, allow_inf_nan=False, description="second to stop at (default: the end)"), _SECONDS
 ]
 FPS = Annotated[
@@ -58,17 +60,19 @@ FPS = Annotated[
     Query(description="frames per second of `frames` or of raw video, such as 30000/1001 (default: 24)"),
     accept_spellings("fps"),
 ]
-Crop = Annotated[
+type Crop = Annotated[
     str | None, Query(description="X,Y,W,H: process only this part of the frame, in pixels"), accept_spellings("crop")
 ]
-At = Annotated[
+type At = Annotated[
     str | None,
     Query(
         pattern=r"^(0(\.\d{1,17})?|1(\.0{1,17})?),(0(\.\d{1,17})?|1(\.0{1,17})?)$",
         description="X,Y: follow the object at this point of the first frame, in fractions; later shots have their own",
     ),
 ]
-Hide = Annotated[bool, Query(description="draw the masks for hiding: of all people, or of the object `at` a point")]
+type Hide = Annotated[
+    bool, Query(description="draw the masks for hiding: of all people, or of the object `at` a point")
+]
 
 
 class JobList(BaseModel):

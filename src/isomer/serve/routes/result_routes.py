@@ -32,8 +32,10 @@ _RESULT = (*_PICTURE, "objects", "background", *_LAYERS, "aspect")
 _HIDING = {"invert": True, "background": "blur"}  # all covers hide the same masks
 
 Kind = Enum("Kind", {name: name for name in OUTPUT_FORMATS}, type=str)  # type: ignore[misc]
-Hides = Annotated[bool, Query(description="take the masks of a result that hides the objects, which may need a search")]
-Coordinate = Annotated[float, Query(ge=0, le=1, description="fraction of the frame's width or height")]
+type Hides = Annotated[
+    bool, Query(description="take the masks of a result that hides the objects, which may need a search")
+]
+type Coordinate = Annotated[float, Query(ge=0, le=1, description="fraction of the frame's width or height")]
 
 
 class FrameTimes(BaseModel):

@@ -1,7 +1,5 @@
 """Receives uploads: writes them to disk as they arrive, and limits their size and time."""
 
-from __future__ import annotations
-
 import asyncio
 import unicodedata
 from collections.abc import AsyncIterator

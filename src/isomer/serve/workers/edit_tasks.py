@@ -37,9 +37,9 @@ MAX_SESSIONS = 4
 _STEP_SECONDS = 0.05  # after which a step ends with its next frame
 _TOLERANCE = 0.7  # distance by which an outline may differ from its mask, in pixels of the mask
 
-Outline = list[list[Point]]
+type Outline = list[list[Point]]
 """Closed polygons around the regions of a mask and around their holes."""
-OpenSession = Callable[[Any, Results, VideoOptions], Session]
+type OpenSession = Callable[[Any, Results, VideoOptions], Session]
 """Function that opens a session on frames and their results."""
 
 

@@ -43,7 +43,7 @@ from isomer.system.steps import WRITING, advance, plan
 
 _FONT_SIGNATURES = b"\0\1\0\0", b"OTTO", b"true", b"ttcf", b"wOFF", b"wOF2"
 
-JobFields = dict[str, Any]
+type JobFields = dict[str, Any]
 """New values for fields of a `Job`, by name."""
 
 

@@ -26,7 +26,7 @@ from isomer.serve.workers.client_warnings import pass_on_warnings
 from isomer.system.recorded_warnings import capture_warnings
 from isomer.system.steps import Status, watch_job
 
-Report = Callable[..., None]
+type Report = Callable[..., None]
 """Receives the progress of a task as (done, total) in frames; total is None if it is unknown."""
 
 

@@ -1,7 +1,5 @@
 """A title: text that is set in lines, at a size and a place and in a color that leave it readable."""
 
-from __future__ import annotations
-
 import math
 import warnings
 from collections.abc import Iterator, Sequence
