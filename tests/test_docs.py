@@ -219,7 +219,7 @@ def test_options_in_sentences_exist(page, parser) -> None:
     """Each `--option` outside the code blocks is one of a command, of a recipe or of a script in benchmarks."""
     (commands,) = (action for action in parser._actions if isinstance(action, argparse._SubParsersAction))
     known = {flag for command in commands.choices.values() for flag in command._option_string_actions}
-    for script in *ROOT.glob("benchmarks/*.py"), *ROOT.glob("src/isomer/recipes/*.py"):
+    for script in *ROOT.glob("benchmarks/*.py"), *ROOT.glob("recipes/**/*.py"), *ROOT.glob("src/isomer/recipes/*.py"):
         known |= set(re.findall(r'"(--[\w-]+)"', script.read_text(encoding="utf-8")))
     text = re.sub(r"^```.*?^```$", "", (ROOT / page).read_text(encoding="utf-8"), flags=re.MULTILINE | re.DOTALL)
     named = {flag for code in re.findall(r"`([^`]+)`", text) for flag in re.findall(r"(?<!\S)--[a-z][\w-]*", code)}

@@ -42,7 +42,7 @@ label products --kind thing
 label portraits --kind near
 label clothes --kind thing
 label flowers --kind thing
-python -m isomer.recipes.draw_shapes backgrounds shapes
+PYTHONPATH=$lists/../..${PYTHONPATH:+:$PYTHONPATH} python -m recipes.draw_shapes backgrounds shapes
 
 # The people of the clips serve as cutouts too: they are near the camera, as few in the photographs are.
 rm -rf people && mkdir -p people/images people/masks

@@ -16,8 +16,8 @@ from isomer.flow import ANCHOR_INTERVAL
 from isomer.masks import probability_to_uint8
 from isomer.media import Frame, SegmentedFrame
 from isomer.media.images.decoded import RGBImage
-from isomer.recipes.edges import train
 from isomer.runtime.networks.edges import TILE
+from recipes.edges import train
 
 EACH_KIND = pytest.mark.parametrize("edges", ["refined", "matte"])
 

@@ -26,7 +26,7 @@ PAIRS = {"goat": 192, "bmx": 300}
 def in_pytorch(source: Image, target: Image, size: int, iterations: int) -> Flow:
     torch = pytest.importorskip("torch", reason="needs PyTorch")
     pytest.importorskip("onnx", reason="the shipped weights are in an ONNX file")
-    from isomer.recipes.raft import load_raft
+    from recipes.raft import load_raft
 
     images = (torch.from_numpy(image).permute(2, 0, 1)[None] for image in (source, target))
     with torch.inference_mode():
@@ -56,7 +56,7 @@ def test_flow_is_that_of_the_authors_code(shared: Path, run: Run, pair: str, ite
 def test_the_shipped_weights_are_the_published_ones(shared: Path) -> None:
     torch = pytest.importorskip("torch", reason="needs PyTorch")
     pytest.importorskip("onnx", reason="the shipped weights are in an ONNX file")
-    from isomer.recipes.raft import load_raft
+    from recipes.raft import load_raft
 
     published = load_raft(shared / "weights" / "raft_small.safetensors").state_dict()
     shipped = load_raft().state_dict()
@@ -98,7 +98,7 @@ def naive_window(level: NDArray[np.float64], x: float, y: float) -> Iterator[flo
 
 def test_correlations_are_looked_up_as_they_are_defined() -> None:
     torch = pytest.importorskip("torch", reason="needs PyTorch")
-    from isomer.recipes import raft
+    from recipes import raft
 
     rng = np.random.default_rng(0)
     height, width = 9, 13
@@ -196,7 +196,7 @@ def test_weights_of_something_else_are_refused(tmp_path: Path, name: str) -> Non
     pytest.importorskip("onnx")
     from safetensors.torch import save_file
 
-    from isomer.recipes.raft import load_raft
+    from recipes.raft import load_raft
 
     if name.startswith("text"):
         (tmp_path / name).write_text("no weights")

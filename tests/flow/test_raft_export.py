@@ -10,7 +10,7 @@ torch = pytest.importorskip("torch", reason="needs PyTorch")
 onnxruntime = import_or_skip("onnxruntime")
 pytest.importorskip("onnxscript")
 
-from isomer.recipes.raft import RAFTSmall, export_raft  # noqa: E402
+from recipes.raft import RAFTSmall, export_raft  # noqa: E402
 
 
 @pytest.mark.slow

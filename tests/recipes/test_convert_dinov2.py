@@ -10,7 +10,7 @@ onnxruntime = import_or_skip("onnxruntime")
 pytest.importorskip("onnxscript")
 
 from isomer.model.encoders.dinov2 import DINOv2Small  # noqa: E402
-from isomer.recipes.dinov2 import export_dinov2  # noqa: E402
+from recipes.dinov2 import export_dinov2  # noqa: E402
 
 
 @pytest.mark.slow

@@ -8,11 +8,11 @@ torch = pytest.importorskip("torch")
 
 from isomer.datasets.synthetic.car_scene import draw_scene  # noqa: E402
 from isomer.model.encoders.inverted import EfficientNetLite0  # noqa: E402
-from isomer.recipes.detail.network import DetailNetwork  # noqa: E402
-from isomer.recipes.detail.rough_maps import Example, ImagePredictor  # noqa: E402
-from isomer.recipes.detail.samples import CloseUpSampler, simulate_last  # noqa: E402
-from isomer.recipes.detail.train import train  # noqa: E402
 from isomer.training.simulated_motion import simulate_motion  # noqa: E402
+from recipes.detail.network import DetailNetwork  # noqa: E402
+from recipes.detail.rough_maps import Example, ImagePredictor  # noqa: E402
+from recipes.detail.samples import CloseUpSampler, simulate_last  # noqa: E402
+from recipes.detail.train import train  # noqa: E402
 
 
 def create_sampler():

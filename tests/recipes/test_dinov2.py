@@ -7,7 +7,7 @@ import pytest
 torch = pytest.importorskip("torch", reason="needs PyTorch")
 
 from isomer.model.encoders.dinov2 import DINOv2Small  # noqa: E402
-from isomer.recipes.dinov2 import convert_published  # noqa: E402
+from recipes.dinov2 import convert_published  # noqa: E402
 
 WIDTH, HEADS, GRID = 384, 6, 37
 

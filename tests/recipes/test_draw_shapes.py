@@ -5,7 +5,7 @@ import sys
 import numpy as np
 
 from isomer.media.images.files import read_gray, read_image, write_image
-from isomer.recipes import draw_shapes
+from recipes import draw_shapes
 
 
 def test_a_mask_covers_what_was_drawn_over_the_photograph(tmp_path, monkeypatch):

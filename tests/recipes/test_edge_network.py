@@ -10,16 +10,16 @@ from safetensors.torch import load_file
 from stand_ins.limits import set_limits
 
 from isomer.media.images.files import write_image
-from isomer.recipes.edges.hair import add_hair
-from isomer.recipes.edges.network import EdgeNetwork
-from isomer.recipes.edges.photographs import LabelledPhoto, read_photographs
-from isomer.recipes.edges.rough_maps import map_by_stream, map_by_tracker
-from isomer.recipes.edges.scenes import SIDE, SceneMaker
-from isomer.recipes.edges.train import ScenePool, compute_errors, enlarge, train
 from isomer.runtime import Runtime
 from isomer.runtime.network import load_network
 from isomer.runtime.networks.edges import TILE
 from isomer.weights import BUNDLED_WEIGHTS
+from recipes.edges.hair import add_hair
+from recipes.edges.network import EdgeNetwork
+from recipes.edges.photographs import LabelledPhoto, read_photographs
+from recipes.edges.rough_maps import map_by_stream, map_by_tracker
+from recipes.edges.scenes import SIDE, SceneMaker
+from recipes.edges.train import ScenePool, compute_errors, enlarge, train
 
 
 @pytest.mark.parametrize("backend", ["openvino", pytest.param("onnx", marks=needs_onnxruntime)])

@@ -3,7 +3,7 @@
 import numpy as np
 
 from isomer.masks import to_probability
-from isomer.recipes.logistic import fit
+from recipes.logistic import fit
 
 
 def test_the_fit_finds_a_known_linear_rule_whatever_the_scale_of_the_features():

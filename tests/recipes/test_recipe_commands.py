@@ -29,7 +29,7 @@ def run_refused(name, words, monkeypatch, capsys):
 )
 def test_a_missing_path_gets_one_line(module, words, tmp_path, monkeypatch, capsys):
     monkeypatch.chdir(tmp_path)
-    assert "missing" in run_refused(f"isomer.recipes.{module}", words, monkeypatch, capsys)
+    assert "missing" in run_refused(f"recipes.{module}", words, monkeypatch, capsys)
     assert not list(tmp_path.iterdir())
 
 
@@ -38,6 +38,6 @@ def test_wrong_weights_get_one_line(is_damaged, tmp_path, monkeypatch, capsys):
     content = pytest.importorskip("safetensors.numpy").save({"other": np.zeros(3, np.float32)})
     (tmp_path / "wrong").write_bytes(content[:-1] if is_damaged else content)
     monkeypatch.chdir(tmp_path)
-    line = run_refused("isomer.recipes.dinov2", "wrong out.onnx", monkeypatch, capsys)
+    line = run_refused("recipes.dinov2", "wrong out.onnx", monkeypatch, capsys)
     assert line.startswith("wrong: not readable" if is_damaged else "wrong: tensor '")
     assert [path.name for path in tmp_path.iterdir()] == ["wrong"]

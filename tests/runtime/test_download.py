@@ -125,7 +125,7 @@ def test_a_network_of_the_hub_takes_an_endless_timeout_too(hub):
 
 @pytest.mark.heavy
 def test_the_recipe_of_sam_2_takes_an_endless_timeout_too(hub):
-    from isomer.recipes.sam2 import load_published
+    from isomer.recipes.sam2_parts import load_published
 
     hub.file_name = "config.json"
     set_hub_timeouts(10**10)

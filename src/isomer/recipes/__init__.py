@@ -1,4 +1,1 @@
-"""How the weights of the small networks are made: their PyTorch code, trainers and converters.
-
-Each is a program (`python -m`); the rest of Isomer imports none.
-"""
+"""The program that labels pictures and clips for a training, `label_clips`. The rest of Isomer imports none of it."""

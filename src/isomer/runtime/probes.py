@@ -3,7 +3,7 @@
 OpenVINO compiles a graph for each shape, which takes far longer than running it. So most inputs of the default
 quality's graphs have the shapes of a 16:9 video: its first run then compiles them once, and uses what was tested.
 
-`python -m isomer.recipes.answers` stores the answers again, which is needed after a change of weights or inputs.
+`python -m recipes.answers` stores the answers again, which is needed after a change of weights or inputs.
 """
 
 from collections.abc import Callable, Sequence

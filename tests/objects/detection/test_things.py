@@ -12,9 +12,9 @@ from isomer.objects.detection.sightings import detect_in_frame, is_named_again
 from isomer.objects.geometry import box_around
 from isomer.options.object_names import CATEGORY_IDS
 from isomer.options.object_selector import ObjectName, parse_selector
-from isomer.recipes.detr import build_detr
 from isomer.runtime.networks.detector import Detection, Detector
 from isomer.weights import NETWORKS
+from recipes.detr import build_detr
 
 
 def test_dancers_side_by_side_are_not_exchanged_when_they_move_in_turn():

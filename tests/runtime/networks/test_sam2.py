@@ -52,7 +52,7 @@ def test_threads_can_share_a_network():
 @pytest.mark.slow
 def test_converted_modules_track_like_transformers():
     torch, transformers = pytest.importorskip("torch"), pytest.importorskip("transformers")
-    from isomer.recipes import sam2 as parts
+    from isomer.recipes import sam2_parts as parts
 
     torch.manual_seed(0)
     sam = transformers.Sam2VideoModel(parts.resize_config(transformers.Sam2VideoConfig())).eval().requires_grad_(False)

@@ -27,7 +27,7 @@ KnownMap = tuple[Probability, Correspondence]
 
 
 class DetailRefiner:
-    """Refines the maps of frames; see `isomer.recipes.detail.network`.
+    """Refines the maps of frames; see `recipes.detail.network`.
 
     Args:
         size: Side of the close-ups in pixels, or 0 to change nothing. Maps get twice this size, or that of the frame.

@@ -32,7 +32,7 @@ class Teacher(Sam2):
         self._cache, self._model = cache, model or ""
         self.side = _PUBLISHED_SIDE if model else _PACKAGED_SIDE
         if model:
-            from isomer.recipes.sam2 import load_parts
+            from isomer.recipes.sam2_parts import load_parts
 
             self._large: dict[str, NetworkFunction] = load_parts(model)
 

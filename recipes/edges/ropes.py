@@ -3,7 +3,7 @@
 import cv2
 import numpy as np
 
-from isomer.recipes.edges.hair import Values
+from recipes.edges.hair import Values
 
 _OVERSAMPLING = 3  # against aliasing
 

@@ -1,6 +1,6 @@
 """Fits the salience of DINOv2's patches: a logistic regression from their features to the masks of main objects.
 
-    python -m isomer.recipes.labels.fit_salience dinov2_salience.npy --videos FOLDER
+    python -m recipes.fit_salience dinov2_salience.npy --videos FOLDER
 
 So few parameters need only some dozens of clips, and such a number can be had under terms that allow commercial use.
 """
@@ -13,10 +13,11 @@ import numpy as np
 
 from isomer.datasets.sequences import VideoSequence
 from isomer.media.images.files import read_image
-from isomer.recipes.arguments import create_parser, list_videos, run_recipe
-from isomer.recipes.logistic import Values, fit
+from isomer.recipes.arguments import run_recipe
 from isomer.runtime.networks.dinov2 import Dinov2
 from isomer.system.files import atomic_path
+from recipes.data_options import create_parser, list_videos
+from recipes.logistic import Values, fit
 
 _PENALTY = 0.01  # of the squared weights; large, so that the fit holds for kinds of objects that no clip shows
 

@@ -1,6 +1,6 @@
 """Stores the answers that the networks have to reproduce in their self-test; see `isomer.runtime.probes`.
 
-    python -m isomer.recipes.answers
+    python -m recipes.answers
 
 ONNX Runtime computes them in float32, so that they do not depend on OpenVINO. It needs the extra `onnx`, and downloads
 the detector.

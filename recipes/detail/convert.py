@@ -8,10 +8,10 @@ import torch
 from numpy.typing import NDArray
 from torch.export import Dim
 
-from isomer.recipes.detail.network import DetailNetwork
 from isomer.runtime.backends.openvino_core import core, fold_constants, ov
 from isomer.runtime.exporting.conversion import export_onnx, store_as_float16, write_onnx
 from isomer.runtime.exporting.quantization import quantize
+from recipes.detail.network import DetailNetwork
 
 # Layers that read or write probabilities, which need more than 256 levels.
 _FLOAT = [r"(guide|output)\w*[./].*", "logits"]

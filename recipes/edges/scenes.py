@@ -12,12 +12,12 @@ from isomer.flow import Flow
 from isomer.flow.warp import pixel_grid, warp_backward
 from isomer.masks import iou, probability_to_uint8
 from isomer.media.images.decoded import as_decoded
-from isomer.recipes.edges.hair import Values, add_hair
-from isomer.recipes.edges.photographs import LabelledPhoto
-from isomer.recipes.edges.ropes import draw_ropes
-from isomer.recipes.edges.rough_maps import MapScene
 from isomer.training.augmentation import compress_jpeg
 from isomer.training.simulated_motion import smooth_noise
+from recipes.edges.hair import Values, add_hair
+from recipes.edges.photographs import LabelledPhoto
+from recipes.edges.ropes import draw_ropes
+from recipes.edges.rough_maps import MapScene
 
 SIDE = 384
 """Side of a scene in pixels."""

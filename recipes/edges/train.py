@@ -1,6 +1,6 @@
 """Trains the edge network.
 
-    python -m isomer.recipes.edges.train edges.safetensors --images FOLDER ... --textures FILE ...
+    python -m recipes.edges.train edges.safetensors --images FOLDER ... --textures FILE ...
 
 Folders of images have `images` and `masks`; textures are images or videos. A run that was stopped goes on from
 `edges.state` and the scenes in `edges.scenes`, also with more steps. At the end `edges.onnx`, the file for the package,
@@ -21,11 +21,16 @@ from isomer.datasets.synthetic.scene import Image
 from isomer.media import open_frames
 from isomer.media.images.files import is_still_image, read_image
 from isomer.media.images.yuv import LUMA
-from isomer.recipes.arguments import create_parser, list_images, run_recipe
-from isomer.recipes.edges.network import EdgeNetwork
-from isomer.recipes.edges.photographs import read_photographs
-from isomer.recipes.edges.rough_maps import map_by_stream, map_by_tracker
-from isomer.recipes.edges.samples import (
+from isomer.recipes.arguments import run_recipe
+from isomer.runtime.exporting.conversion import export_onnx, store_as_float16, write_onnx
+from isomer.runtime.networks.edges import INPUT_CHANNELS, SLOPE_UNIT, TILE, TILE_WEIGHTS
+from isomer.system.files import atomic_path
+from isomer.system.process_settings import keep_freed_memory
+from recipes.data_options import create_parser, list_images
+from recipes.edges.network import EdgeNetwork
+from recipes.edges.photographs import read_photographs
+from recipes.edges.rough_maps import map_by_stream, map_by_tracker
+from recipes.edges.samples import (
     STREAM_ERRORS,
     TRACKER_ERRORS,
     MapErrors,
@@ -33,12 +38,8 @@ from isomer.recipes.edges.samples import (
     find_outline,
     has_strands,
 )
-from isomer.recipes.edges.scenes import SceneMaker
-from isomer.recipes.training_loop import ParameterGroup, Schedule, train_network
-from isomer.runtime.exporting.conversion import export_onnx, store_as_float16, write_onnx
-from isomer.runtime.networks.edges import INPUT_CHANNELS, SLOPE_UNIT, TILE, TILE_WEIGHTS
-from isomer.system.files import atomic_path
-from isomer.system.process_settings import keep_freed_memory
+from recipes.edges.scenes import SceneMaker
+from recipes.training_loop import ParameterGroup, Schedule, train_network
 
 _BATCH, _FINE = 12, 4  # samples of a step, and those of them that get a second pass at twice the size
 _ALONE = 3  # samples of a step that have no frame before

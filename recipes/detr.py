@@ -1,6 +1,6 @@
 """Writes the ONNX graph behind `isomer.runtime.networks.detector`: DETR (Carion et al., 2020) without its weights.
 
-    python -m isomer.recipes.detr src/isomer/weights/detr.onnx
+    python -m recipes.detr src/isomer/weights/detr.onnx
 
 The graph uses the tensors of the published `model.safetensors` by their names, so that users download that file and
 nothing converts it. An exporter would merge and rename tensors; therefore the layers are listed here.

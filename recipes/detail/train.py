@@ -1,6 +1,6 @@
 """Trains the detail network.
 
-    python -m isomer.recipes.detail.train detail.safetensors --init WEIGHTS --images FOLDER ... --videos DATASET ...
+    python -m recipes.detail.train detail.safetensors --init WEIGHTS --images FOLDER ... --videos DATASET ...
 
 Folders of images have `images` and `masks`. A run that was stopped goes on from `detail.state`, also with more steps.
 At the end the files for the package are written beside the weights. It needs the extras `train`, `export` and `int8`.
@@ -24,16 +24,17 @@ from isomer.model.checkpoint import load_encoder, load_weights
 from isomer.model.encoders.inverted import EfficientNetLite0
 from isomer.model.hidden import hidden_blocks, narrow
 from isomer.pipeline import Segmenter
-from isomer.recipes.arguments import create_parser, list_images, list_videos, run_recipe
-from isomer.recipes.detail.convert import export_detail
-from isomer.recipes.detail.network import DetailNetwork
-from isomer.recipes.detail.rough_maps import Example, ImagePredictor, predict_video
-from isomer.recipes.detail.samples import CloseUpSampler, DetailSample, simulate_last
-from isomer.recipes.training_loop import ParameterGroup, Schedule, train_network
+from isomer.recipes.arguments import run_recipe
 from isomer.system.process_settings import keep_freed_memory
 from isomer.training.loss import segmentation_loss
 from isomer.training.pruning import prune_blocks
 from isomer.weights import DEFAULT_MODEL
+from recipes.data_options import create_parser, list_images, list_videos
+from recipes.detail.convert import export_detail
+from recipes.detail.network import DetailNetwork
+from recipes.detail.rough_maps import Example, ImagePredictor, predict_video
+from recipes.detail.samples import CloseUpSampler, DetailSample, simulate_last
+from recipes.training_loop import ParameterGroup, Schedule, train_network
 
 _BATCH = 8
 _ENCODER_RATE, _RATE = 6e-5, 1e-3

@@ -1,6 +1,6 @@
 """Writes the files of `isomer_dinov2` for the package: a checkpoint in float16, and a graph that refers to its weights.
 
-    python -m isomer.recipes.isomer_dinov2 runs/isomer_dinov2/best.safetensors src/isomer/weights
+    python -m recipes.isomer_dinov2 runs/isomer_dinov2/best.safetensors src/isomer/weights
 
 Unlike that of `isomer export`, the graph has no DINOv2 and takes its features. It needs the extra `export`.
 """

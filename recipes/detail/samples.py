@@ -14,9 +14,9 @@ from isomer.flow.motion_cues import CUES
 from isomer.flow.warp import warp_backward
 from isomer.masks import probability_from_uint8, probability_to_uint8
 from isomer.media.images.resize import downscale
-from isomer.recipes.detail.rough_maps import Example
 from isomer.training.augmentation import degrade, random_crop, warp_image
 from isomer.training.simulated_motion import simulate_motion, smooth_noise
+from recipes.detail.rough_maps import Example
 
 _FRAMES = 0.2  # fraction of the samples that are frames of a video; there are few videos, and many photographs
 _UNCHANGED = 0.7  # fraction of these with their real motion; all other samples are composed, and their motion simulated

@@ -1,8 +1,8 @@
 """Fits the layer that finds hair and fur in the features of SAM 2 or of DINOv2.
 
-    python -m isomer.recipes.edges.fit_hair sam2_hair.npy --images FOLDER ...
+    python -m recipes.edges.fit_hair sam2_hair.npy --images FOLDER ...
 
-Each folder has `images` and `masks`; `isomer.recipes.edges.photographs` says how their hair is known.
+Each folder has `images` and `masks`; `recipes.edges.photographs` says how their hair is known.
 """
 
 from collections.abc import Callable
@@ -13,15 +13,16 @@ import numpy as np
 
 from isomer.datasets.synthetic.scene import Image
 from isomer.media.images.resize import resize_image
-from isomer.recipes.arguments import create_parser, list_images, run_recipe
-from isomer.recipes.edges.photographs import LabelledPhoto, read_photographs
-from isomer.recipes.logistic import Values, fit
+from isomer.recipes.arguments import run_recipe
 from isomer.runtime import Runtime
 from isomer.runtime.backends.shared_dinov2 import FrameFeatures
 from isomer.runtime.networks.hair import spread_hair
 from isomer.runtime.networks.sam2 import SMALL_SIDE, load_sam2
 from isomer.system.files import atomic_path
 from isomer.training.augmentation import degrade
+from recipes.data_options import create_parser, list_images
+from recipes.edges.photographs import LabelledPhoto, read_photographs
+from recipes.logistic import Values, fit
 
 _PENALTY = 0.001  # of the squared weights
 _CELLS, _FUR_CELLS = 120, 30  # that are used of a photograph; with more of fur, all that is smooth would count as fur

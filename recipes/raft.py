@@ -1,6 +1,6 @@
 """RAFT-small in PyTorch, and its conversion to the ONNX file that `isomer.flow.RAFTFlow` runs.
 
-    python -m isomer.recipes.raft raft_small.safetensors raft_small.onnx
+    python -m recipes.raft raft_small.safetensors raft_small.onnx
 
 RAFT (Teed & Deng, ECCV 2020) refines optical flow iteratively, from the correlations of all pairs of cells. Layers have
 the names of the published weights, except those of the recurrent unit; see `_ConvGRU`.

@@ -1,6 +1,6 @@
 """Converts the published weights `facebook/dinov2-small` (Oquab et al., TMLR 2024) to ONNX.
 
-    python -m isomer.recipes.dinov2 dinov2-small/model.safetensors dinov2.onnx --images FOLDER
+    python -m recipes.dinov2 dinov2-small/model.safetensors dinov2.onnx --images FOLDER
 
 It needs the extras `export` and `int8`.
 """
@@ -16,11 +16,12 @@ from torch.export import Dim
 
 from isomer.model.checkpoint import load_weights
 from isomer.model.encoders.dinov2 import BLOCKS, TRAINED_GRID, WIDTH, DINOv2Small
-from isomer.recipes.arguments import create_path_parser, read_calibration_images, run_recipe
+from isomer.recipes.arguments import create_path_parser, run_recipe
 from isomer.runtime.exporting.conversion import export_onnx, name_nodes, store_as_int8, write_onnx
 from isomer.runtime.exporting.quantization import quantize
 from isomer.runtime.networks.dinov2 import PATCH, create_input
 from isomer.weights import NETWORKS
+from recipes.data_options import read_calibration_images
 
 NOTICE = (
     "DINOv2 (facebook/dinov2-small), Copyright Meta Platforms, Inc. and affiliates, Apache License 2.0. "

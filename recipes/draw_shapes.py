@@ -1,6 +1,6 @@
 """Draw plain shapes with their masks, as cutouts for training.
 
-    python -m isomer.recipes.draw_shapes BACKGROUNDS OUT [--count N]
+    python -m recipes.draw_shapes BACKGROUNDS OUT [--count N]
 
 In photographs, plain areas are walls and furniture. Without these pictures a network learns that nothing plain is an
 object, and misses a ball, a box or a chair however it moves.
