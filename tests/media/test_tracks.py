@@ -1,6 +1,7 @@
 """Channels, languages, subtitles, chapters and the marks of 360-degree and stereo video in written videos."""
 
 import os
+import re
 import struct
 import warnings
 from collections.abc import Sequence
@@ -33,6 +34,7 @@ def write_source(
     cues: Sequence[tuple[int, int, str]] = (),
     subtitle_codec: str = "srt",
     chapters: Sequence[tuple[int, int, str]] = (),
+    fonts: Sequence[str] = (),
     seconds: float = 2,
     audio_seconds: float | None = None,
 ) -> Path:
@@ -46,6 +48,8 @@ def write_source(
         subtitles = file.add_mux_stream(subtitle_codec) if cues else None
         if subtitles:
             subtitles.metadata["language"] = "fra"
+        for name in fonts:
+            file.add_attachment(name, "font/ttf", f"letters of {name}".encode())
         file.set_chapters(
             [
                 {"id": number, "start": start, "end": end, "time_base": MILLISECOND, "metadata": {"title": title}}
@@ -210,6 +214,48 @@ def test_subtitles_that_cannot_be_kept_are_named_in_a_warning(tmp_path: Path) ->
     garbled = write_source(tmp_path / "garbled.mkv", cues=[(200, 700, "Gr\udcfc\udcdfe"), CUES[2]])
     with pytest.warns(UserWarning, match="some of its subtitles cannot be decoded"):
         assert read_cues(write(garbled, ".mp4")) == CUES[2:]
+
+
+@pytest.mark.parametrize("has_others", [True, False])
+def test_attached_fonts_stay_in_matroska_and_are_named_in_a_warning_elsewhere(tmp_path: Path, has_others: bool) -> None:
+    fonts = ["Anna.ttf", "Grüße.ttf"]
+    video = write_source(tmp_path / "clip.mkv", cues=CUES if has_others else (), fonts=fonts)
+    with av.open(str(write(video, ".mkv", "0.5s", audio=has_others))) as file:
+        kept = [(each.metadata["filename"], each.mimetype, each.data) for each in file.streams.attachments]
+    assert kept == [(name, "font/ttf", f"letters of {name}".encode()) for name in fonts]
+    with pytest.warns(UserWarning, match=r"a \.webm cannot hold its attached files, such as fonts; write a \.mkv"):
+        write(video, ".webm", audio=has_others)
+    assert b"Anna" not in write(video, ".mkv", background="blur", invert=True).read_bytes()
+
+
+def write_captioned(path: Path, pairs: dict[int, bytes]) -> Path:
+    """Write H.264 in which each frame has a pair of bytes of CEA-608 (ATSC A/53): those given by frame, or padding."""
+    with av.open(str(write_source(path.with_name("plain.ts"), [], languages=[]))) as plain, av.open(path, "w") as file:
+        stream = file.add_stream_from_template(plain.streams.video[0])
+        for index, packet in enumerate(packet for packet in plain.demux() if packet.size):
+            payload = b"\xb5\x00\x31GA94\x03\x41\xff\xfc" + pairs.get(index, b"\x80\x80") + b"\xff"
+            message = b"\0\0\1\x06\x04" + bytes([len(payload)]) + payload + b"\x80"
+            start = re.search(b"\0\0\1[\x65\x41]", data := bytes(packet)).start()  # of the first slice
+            captioned = av.Packet(data[:start] + message + data[start:])
+            captioned.stream, captioned.time_base = stream, packet.time_base
+            captioned.pts, captioned.dts, captioned.is_keyframe = packet.pts, packet.dts, packet.is_keyframe
+            file.mux(captioned)
+    return path
+
+
+@pytest.mark.parametrize("suffix", FORMAT_BY_SUFFIX)
+def test_captions_inside_the_frames_are_named_in_a_warning(tmp_path: Path, suffix: str) -> None:
+    with pytest.warns(UserWarning, match=f"out{suffix}: lacks the closed captions inside the frames"):
+        write(write_captioned(tmp_path / "clip.mp4", {15: b"\xc8\xe9"}), suffix)
+
+
+def test_no_warning_names_captions_that_an_output_would_not_have(tmp_path: Path) -> None:
+    video = write_captioned(tmp_path / "clip.mp4", {15: b"\xc8\xe9"})
+    with warnings.catch_warnings(record=True, action="always") as caught:
+        write(video, ".mp4", end=5)
+        write(video, ".mp4", background="blur", invert=True)
+        write(write_captioned(tmp_path / "padded.mp4", {}), ".mp4")
+    assert [warning for warning in caught if "captions" in str(warning.message)] == []
 
 
 @pytest.mark.parametrize("suffix", [".mp4", ".mkv"])

@@ -119,7 +119,7 @@ class Source(Protocol):
 
     A source may also have `pixel_aspect`, the width of its pixels divided by their height, a Fraction; `tracks`, its
     audio, subtitles and chapters; `tags`, the color space of `Frame.load_image16`; `timecode`, that of its first frame,
-    with `timecode_rate`; and `presentation`.
+    with `timecode_rate`; `presentation`; and `has_captions`.
     """
 
     path: Path  # path of the file or folder
@@ -183,6 +183,11 @@ def pixel_aspect(source: object) -> Fraction:
 def get_tracks(source: object) -> Tracks | None:
     """Return the audio, subtitles and chapters of a source; None if it has none."""
     return cast("Tracks | None", getattr(source, "tracks", None))
+
+
+def has_captions(source: object) -> bool:
+    """Whether the frames that were read from a source had closed captions inside them."""
+    return cast("bool", getattr(source, "has_captions", False))
 
 
 def get_source_color_space(source: object) -> ColorSpace:

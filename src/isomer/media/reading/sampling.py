@@ -17,6 +17,7 @@ from isomer.media.frame import (
     get_timecode,
     get_timecode_rate,
     get_tracks,
+    has_captions,
     pixel_aspect,
     seek_frames,
 )
@@ -89,6 +90,11 @@ class SampledFrames:
     def exact_count(self) -> int:
         """Number of selected frames, of which `count` is an estimate."""
         return sum(1 for _ in self.seek())
+
+    @property
+    def has_captions(self) -> bool:
+        """Whether the frames that were read had closed captions inside them."""
+        return has_captions(self._source)
 
     @cached_property
     def tracks(self) -> Tracks | None:

@@ -1,4 +1,4 @@
-"""What a video file has besides its frames: audio tracks, subtitles and chapters, synchronized with the frames."""
+"""What a video file has besides its frames: audio, subtitles and chapters in step with them, and attachments."""
 
 import math
 import re
@@ -52,13 +52,14 @@ class Chapter(NamedTuple):
 
 @dataclass(frozen=True)
 class Tracks:
-    """The audio, subtitles and chapters of a video file, or of an excerpt of it."""
+    """The audio, subtitles, chapters and attachments of a video file, or of an excerpt of it."""
 
     path: Path
     max_pixels: int
     audio: tuple[AudioTrack, ...]
     subtitles: tuple[Track, ...]
     chapters: tuple[Chapter, ...]
+    attachments: tuple[int, ...]  # indices of the streams of attached files, such as the fonts of subtitles
     start: float  # time of the first frame on the clock of the file, in seconds
     length: float = math.inf  # of an excerpt that ends before the video, in seconds
     _warnings: set[str] = field(default_factory=set)  # those that were given; all outputs share them
@@ -71,7 +72,7 @@ class Tracks:
     def without_text(self) -> Tracks:
         """Return the audio alone, without the titles of its tracks."""
         audio = tuple(replace(track, title=None) for track in self.audio)
-        return replace(self, audio=audio, subtitles=(), chapters=())
+        return replace(self, audio=audio, subtitles=(), chapters=(), attachments=())
 
     def for_browsers(self) -> Tracks:
         """Return only the audio track that players choose, with two channels if a browser would refuse all of them."""
@@ -109,8 +110,10 @@ def find_tracks(path: Path, start: float, max_pixels: int, *, with_audio: bool) 
     with open_container(path, max_pixels) as container:
         subtitles = tuple(_describe(stream) for stream in container.streams.subtitles)
         chapters = tuple(_read_chapters(container, start))
+        attachments = tuple(stream.index for stream in container.streams.attachments)
         audio = _find_audio(container, path) if with_audio and container.streams.audio else ()
-    return Tracks(path, max_pixels, audio, subtitles, chapters, start) if audio or subtitles or chapters else None
+    contents = audio, subtitles, chapters, attachments
+    return Tracks(path, max_pixels, *contents, start) if any(contents) else None
 
 
 def _find_audio(container: InputContainer, path: Path) -> tuple[AudioTrack, ...]:

@@ -22,6 +22,7 @@ from isomer.media.images.color import ColorSpace, Image16, RGBConverter, get_col
 from isomer.media.images.decoded import YUVImage, find_coding
 from isomer.media.images.files import MAX_PIXELS
 from isomer.media.images.yuv import view_planes
+from isomer.media.reading.captions import carries_captions
 from isomer.media.reading.demux import (
     ENCRYPTED,
     decoder_options,
@@ -67,6 +68,7 @@ class VideoSource:
 
     Attributes:
         has_alpha: Whether the video has an alpha channel, which is `Frame.input_alpha`.
+        has_captions: Whether the frames that were read so far had closed captions inside them.
         pixel_aspect: Width of the pixels divided by their height, after rotation.
         tags: Color space of `load_image16`, or of `Frame.image` if frames have 8 bits.
         timecode: Timecode of the first frame, such as 01:02:03:04; None if the file has none.
@@ -83,6 +85,7 @@ class VideoSource:
         self.path = path
         self._max_pixels = max_pixels
         self._audio = audio
+        self.has_captions = False
         # Threads that decode several frames at once take longer for the first one.
         with _open(self.path, self._max_pixels, ThreadType.SLICE) as (container, stream):
             cropping = read_cropping(container, stream)  # before decoding, see `describe`
@@ -188,6 +191,7 @@ class VideoSource:
         warnings.warn(f"{self.path.name}: {problem}", DamagedVideoWarning, stacklevel=3)
 
     def _to_frame(self, to_rgb: RGBConverter, index: int, picture: VideoFrame, time: float, duration: float) -> Frame:
+        self.has_captions = self.has_captions or carries_captions(picture)
         coding = None if self._has_16_bits or not self._geometry.keeps_planes else find_coding(picture)
         if coding and not self.has_alpha and (picture.width, picture.height) == self._decoded_size:
             decoded: Any = YUVImage(self._geometry.apply_to_planes(view_planes(picture)), coding)

@@ -403,8 +403,9 @@ def open_outputs(
     if options.premultiplied and not any(output.premultiplied for output, _ in outputs):
         formats = " or ".join(name for name, output in OUTPUT_FORMATS.items() if output.premultiplied)
         raise ArgumentError("premultiplied", "", f"not supported by these formats; use {formats}")
-    if options.hides_object and (tracks := get_tracks(source)):  # subtitles and titles may name who is hidden
-        source = SourceView(source, tracks=tracks.without_text())
+    if options.hides_object:  # subtitles, captions and titles may name who is hidden
+        tracks = get_tracks(source)
+        source = SourceView(source, tracks=tracks and tracks.without_text(), has_captions=False)
     with OutputTransaction() as transaction, ExitStack() as resources:
         writers = []
         for output, path in outputs:

@@ -1,4 +1,4 @@
-"""Writing of the audio, subtitles and chapters of a source into a video, in step with its frames."""
+"""Writing of the audio, subtitles, chapters and attachments of a source into a video, in step with its frames."""
 
 from collections.abc import Iterator
 from contextlib import ExitStack
@@ -36,9 +36,10 @@ class TrackWriter:
         self._writers: dict[int, AudioWriter | SubtitleWriter] = {}  # by the index of the stream in the source
         self._packets: Iterator[Packet[Stream]] = iter(())
         self._next: Packet[Stream] | None = None
-        if tracks.audio or tracks.subtitles:
+        if tracks.audio or tracks.subtitles or tracks.attachments:
             source, packets = resources.enter_context(tracks.open())
             self._add_streams(source)
+            self._add_attachments(source)
             # Subtitles alone would be read far ahead, for which a pipe has to wait.
             paced = set(self._writers) | {stream.index for stream in source.streams.video if not tracks.audio}
             self._packets = (packet for packet in packets if packet.stream_index in paced)
@@ -86,6 +87,14 @@ class TrackWriter:
             assert isinstance(stream, SubtitleStream)
             if writer := add_subtitles(container, suffix, stream, track, tracks):
                 self._add_writer(track, writer)
+
+    def _add_attachments(self, source: InputContainer) -> None:
+        if self._suffix == ".mkv":
+            for index in self._tracks.attachments:
+                self._container.add_stream_from_template(source.streams[index])
+        elif self._tracks.attachments:
+            problem = f"a {self._suffix} cannot hold its attached files, such as fonts"
+            self._tracks.warn_once(f"{problem}; write a .mkv to keep them")
 
     def _add_writer(self, track: Track, writer: AudioWriter | SubtitleWriter) -> None:
         """Keep the writer of a track, and give its stream the language, the title and the role of the track."""

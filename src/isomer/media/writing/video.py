@@ -32,6 +32,7 @@ from isomer.media.frame import (
     get_timecode,
     get_timecode_rate,
     get_tracks,
+    has_captions,
     pixel_aspect,
 )
 from isomer.media.images.color import ColorSpace
@@ -324,6 +325,9 @@ class VideoWriter(FrameWriter):
         self._encode(None)
         if self._tracks:
             self._tracks.finish(self._end)
+        if self._suffix in _VIDEO_SUFFIXES and has_captions(self._source):  # PyAV cannot put them into a frame
+            problem = "lacks the closed captions inside the frames of the video"
+            warnings.warn(f"{self.path.name}: {problem}; take them from the video in your editor", stacklevel=2)
         self._container.close()
         if self._pipe:
             self._pipe.flush_frames()
