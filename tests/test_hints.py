@@ -11,7 +11,7 @@ from stand_ins import temporarily
 from stand_ins.machines import pretend_platform, pretend_python
 from stand_ins.packages import install
 
-from isomer.cli.main import main
+from isomer.cli.main import build_parser, main
 from isomer.errors import format_command, how_to_install
 
 WORDS = ["clip.mp4", "my clip.mp4", "Tom's (1) & more;.mp4", "0.4,0.5@3s", "#1 [a]*", "50%", "a^b", "é", r"C:\a\b.mp4"]
@@ -79,3 +79,9 @@ def test_the_hint_for_a_folder_of_videos_can_be_pasted(tmp_path: Path, capsys: p
     assert main(["segment", str(folder)]) == 2
     hint = capsys.readouterr().err.strip().partition("or use isomer ")[2]
     assert paste(f'"{sys.executable}" -c "{PRINT_ARGUMENTS}" {hint}') == ["batch", str(folder), "-o", "FOLDER"]
+
+
+def test_a_path_that_begins_with_a_dash_is_not_pasted_as_an_option() -> None:
+    line = format_command(sys.executable, "-c", PRINT_ARGUMENTS, "segment", Path("./-clip.mp4"), "-o", Path("-"))
+    arguments = build_parser("segment").parse_args(paste(line))
+    assert (Path(arguments.input), arguments.out) == (Path("-clip.mp4"), Path("-"))

@@ -19,7 +19,7 @@ import pytest
 import yaml
 from stand_ins.machines import pretend_platform, pretend_python, pretend_python_version
 from stand_ins.networks import use_detector
-from stand_ins.packages import install
+from stand_ins.packages import install, uninstall
 
 import isomer
 from isomer.cli.main import add_command, build_parser, main
@@ -212,6 +212,12 @@ def test_install_commands_use_the_pip_of_the_environment(tmp_path: Path, monkeyp
     for programs, command in ("own", "pip"), ("other", f"{python} -m pip"), ("none", f"{python} -m pip"):
         monkeypatch.setenv("PATH", str(tmp_path / programs))
         assert how_to_install().startswith(f"run: {command} install ")
+
+
+def test_install_commands_work_in_an_environment_without_pip(tmp_path: Path) -> None:
+    pretend_python(python := tmp_path / "python")
+    uninstall("pip")
+    assert how_to_install("torch").startswith(f'run: uvx pip --python "{python}" install ')
 
 
 def test_dockerfile_and_readme_have_the_same_install_command() -> None:

@@ -31,7 +31,7 @@ def test_messages_of_the_library_name_no_command_line_options() -> None:
     files = [file for file in files if "add_argument(" not in file.read_text(encoding="utf-8")]
     assert len(files) > 100
     strings = [(file.name, text) for file in files for text in read_strings(file) if re.search(r"--[a-z]{2}", text)]
-    assert [text for _, text in strings if not re.search("pip install|isomer [a-z]+ ", text)] == []
+    assert [text for _, text in strings if not re.search("pip install|uvx pip|isomer [a-z]+ ", text)] == []
 
 
 def test_escape_sequences_in_names_do_not_reach_the_terminal(tmp_path: Path) -> None:

@@ -1,6 +1,7 @@
 """Errors for bad input and for packages that are not installed."""
 
 import json
+import os
 import re
 import shlex
 import shutil
@@ -91,15 +92,12 @@ def require(what: str, extra: str, *packages: str) -> None:
 
 def how_to_install(extra: str = "") -> str:
     """Return the command that installs an extra, or by default Isomer itself; it works in any folder."""
-    pip = shutil.which("pip")
-    is_active = pip is not None and Path(pip).parent == Path(sys.executable).parent
-    program = "" if is_active else f"{format_command(sys.executable, '-m')} "
     # The newest OpenCV has no wheel for older Macs.
     command = "pip install --prefer-binary" if sys.platform == "darwin" else "pip install"
     package = f"{_find_folder() or 'isomer-vos'}{f'[{extra}]' if extra else ''}"
     if extra in _WITHOUT_WHEELS and _lacks_wheels():
         return f"in an environment of Python 3.14, run: {command} {_quote(package)}"
-    return f"run: {program}{command} {_quote(package)}"
+    return f"run: {for_this_python(command)} {_quote(package)}"
 
 
 def how_to_use_cuda() -> str:
@@ -107,7 +105,16 @@ def how_to_use_cuda() -> str:
     command = 'pip install "onnxruntime-gpu[cuda,cudnn]"'
     if _lacks_wheels():
         return f"install Isomer in an environment of Python 3.14, and there run: {command}"
-    return f"run: pip uninstall -y onnxruntime; then run: {command}"
+    return f"run: {for_this_python('pip uninstall -y onnxruntime')}; then run: {for_this_python(command)}"
+
+
+def for_this_python(command: str) -> str:
+    """Return a command of pip in a form that changes the environment of this Python, even if another one is active."""
+    if find_spec("pip") is None:  # as in the environments of uv
+        return f"uvx pip --python {_quote(sys.executable)}{command.removeprefix('pip')}"
+    pip = shutil.which("pip")
+    is_active = pip is not None and Path(pip).parent == Path(sys.executable).parent
+    return command if is_active else f"{format_command(sys.executable, '-m')} {command}"
 
 
 def _lacks_wheels() -> bool:
@@ -119,11 +126,18 @@ def format_command(*words: object) -> str:
     """Return a command, or a part of one, that can be pasted into a shell; on Windows into PowerShell and cmd."""
     is_windows = sys.platform == "win32"
     plain = r"[\w\\/:.=+-]+" if is_windows else r"[\w/:.=+,@%-]+"
-    line = " ".join(word if re.fullmatch(plain, word) else _quote(word) for word in map(str, words))
+    line = " ".join(word if re.fullmatch(plain, word) else _quote(word) for word in map(_spell, words))
     if is_windows and line.startswith(("'", '"')):
         # PowerShell takes a program in quotes for a text unless `&` comes first, which cmd refuses.
         return f"& {line}" if line.startswith("'") else f"cmd /c call {line}"
     return line
+
+
+def _spell(word: object) -> str:
+    """Return a word of a command as text; a path must not read as an option."""
+    text = str(word)
+    looks_like_option = isinstance(word, Path) and text.startswith("-") and text != "-"
+    return f".{os.sep}{text}" if looks_like_option else text
 
 
 def _quote(word: str) -> str:

@@ -311,6 +311,7 @@ def test_without_ray_videos_are_segmented_in_this_process(
     assert main(command) == 1
     captured = capsys.readouterr()
     assert "2 videos (69 frames) done, 0 done before, 1 failed" in captured.out
+    assert "add --retry-failed" in caplog.text
     assert captured.err.count("\n") == 1
     assert "text.mp4: not a video" in captured.err
     assert f"for several at a time, {how_to_install('cluster')}" in caplog.text

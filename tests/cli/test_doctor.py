@@ -23,7 +23,7 @@ from isomer.cli.checks.result import CheckState
 from isomer.cli.main import main
 from isomer.datasets.synthetic.car_scene import draw_scene
 from isomer.datasets.synthetic.clip import SceneSource
-from isomer.errors import how_to_install
+from isomer.errors import for_this_python, how_to_install
 from isomer.media import OUTPUT_FORMATS
 from isomer.media.images.files import read_gray
 from isomer.metrics import RegionSimilarity
@@ -178,7 +178,7 @@ def test_remains_of_opencv_are_refused(capsys: Capture, keeps_folder: bool) -> N
     damage_opencv(keeps_folder=keeps_folder)
     assert main(["segment", "missing.mp4"]) == 2
     (line,) = capsys.readouterr().err.splitlines()
-    assert line.startswith("isomer: OpenCV is damaged; run: pip uninstall -y opencv-")
+    assert line.startswith(f"isomer: OpenCV is damaged; run: {for_this_python('pip')} uninstall -y opencv-")
     assert line.endswith(f"; then, {how_to_install()}")
     assert report(capsys)["wrong"] == ["opencv"]
 
@@ -210,11 +210,11 @@ def test_unsupported_versions_are_reported(tmp_path: Path, capsys: Capture) -> N
     output = report(capsys)
     assert output["wrong"] == ["packages", "opencv"]
     assert (
-        f'av is {av.__version__}, not >=99,<100; run: pip install "av>=99,<100"'
+        f'av is {av.__version__}, not >=99,<100; run: {for_this_python("pip")} install "av>=99,<100"'
         in output["findings"]["packages"]["says"]
     )
     assert "numpy" not in output["findings"]["packages"]["says"]
-    assert 'run: pip install "opencv-python-headless>=1,<2"' in output["findings"]["opencv"]["says"]
+    assert 'pip install "opencv-python-headless>=1,<2"' in output["findings"]["opencv"]["says"]
 
 
 def test_missing_codecs_are_reported() -> None:
@@ -222,7 +222,9 @@ def test_missing_codecs_are_reported() -> None:
     remove_codecs("libvpx-vp9", "libdav1d", "libaom-av1")
     result = installation.check_codecs()
     assert result.state is CheckState.wrong
-    assert result.message.startswith("FFmpeg cannot write VP9 and cannot read AV1; run: pip install ")
+    assert result.message.startswith(
+        f"FFmpeg cannot write VP9 and cannot read AV1; run: {for_this_python('pip')} install "
+    )
 
 
 @pytest.mark.heavy

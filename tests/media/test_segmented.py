@@ -47,5 +47,5 @@ def test_an_empty_mask_gives_no_detection() -> None:
 
 def test_missing_supervision_is_reported_with_the_install_command() -> None:
     uninstall("supervision")
-    with pytest.raises(MissingPackageError, match="needs supervision; run: pip install supervision"):
+    with pytest.raises(MissingPackageError, match=r"needs supervision; run: .*pip install supervision"):
         segmented_frame(labels=True).to_supervision()

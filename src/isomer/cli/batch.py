@@ -14,6 +14,7 @@ from isomer.cli._arguments import (
     add_options,
     help_group,
     parse_options,
+    print_next_step,
     print_result,
     spell_options,
 )
@@ -82,5 +83,6 @@ def run(arguments: argparse.Namespace) -> int:
         **vars(summary),
     )
     if summary.failed:
+        print_next_step(arguments, "to try the failed videos again, add --retry-failed")
         return 1
     return DAMAGE_EXIT_CODE if summary.damaged else 0

@@ -9,7 +9,7 @@ import cv2
 import numpy as np
 from numpy.typing import NDArray
 
-from isomer.errors import MissingPackageError
+from isomer.errors import MissingPackageError, for_this_python
 from isomer.masks import Window, probability_to_uint8
 from isomer.media.frame import Frame
 from isomer.media.labels import LabelMap, object_ids
@@ -109,7 +109,8 @@ class SegmentedFrame(Frame):
             MissingPackageError: The package is not installed.
         """
         if find_spec("supervision") is None:
-            raise MissingPackageError("to_supervision: needs supervision; run: pip install supervision")
+            command = for_this_python("pip install supervision")
+            raise MissingPackageError(f"to_supervision: needs supervision; run: {command}")
         from supervision import Detections
 
         labels = self.label_map(threshold)

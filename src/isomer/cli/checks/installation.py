@@ -5,7 +5,7 @@ from importlib import metadata
 from importlib.util import find_spec
 
 from isomer.cli.checks.result import CheckResult, CheckState
-from isomer.errors import MissingPackageError, how_to_install
+from isomer.errors import MissingPackageError, for_this_python, how_to_install
 
 _ONNX_RUNTIMES = ("onnxruntime-gpu", "onnxruntime-directml", "onnxruntime-openvino", "onnxruntime-qnn", "onnxruntime")
 """Packages with `onnxruntime`, the one for the processor alone last. Each overwrites the files of the others."""
@@ -54,7 +54,7 @@ def check_packages() -> CheckResult:
         if not _is_supported(version, supported.get(name, ""))
     ]
     if len(runtimes := [name for name in _ONNX_RUNTIMES if name in versions]) > 1:
-        remedy = f"run: pip uninstall -y {' '.join(runtimes)}; then install only {runtimes[0]} again"
+        remedy = f"{_uninstall(runtimes)}; then install only {runtimes[0]} again"
         problems.append(f"{' and '.join(runtimes)} overwrite each other's files; {remedy}")
     printed = [f"{name} {versions[name]}" for name in _PRINTED if name in versions]
     return CheckResult(
@@ -112,10 +112,11 @@ def check_codecs() -> CheckResult:
     unwritten = [name for name, encoder in _ENCODERS.items() if encoder not in available]
     unread = [name for name, decoders in _DECODERS.items() if available.isdisjoint(decoders)]
     missing = [f"cannot {verb} {', '.join(names)}" for verb, names in (("write", unwritten), ("read", unread)) if names]
+    reinstall = for_this_python("pip install --force-reinstall --no-deps --only-binary av av")
     return CheckResult(
         "codecs",
         CheckState.wrong if missing else CheckState.ok,
-        f"FFmpeg {' and '.join(missing)}; run: pip install --force-reinstall --no-deps --only-binary av av"
+        f"FFmpeg {' and '.join(missing)}; run: {reinstall}"
         if missing
         else f"writes {', '.join(_ENCODERS)}; reads {', '.join(_DECODERS)}",
         {"unwritten": unwritten, "unread": unread},
@@ -163,9 +164,14 @@ def _release(version: str) -> tuple[int, ...]:
 
 def _describe_unsupported(name: str, version: str) -> str:
     supported = _supported_versions()[name]
-    return f'{name} is {version}, not {supported}; run: pip install "{name}{supported}"'
+    command = for_this_python(f'pip install "{name}{supported}"')
+    return f"{name} is {version}, not {supported}; run: {command}"
+
+
+def _uninstall(packages: list[str]) -> str:
+    return f"run: {for_this_python('pip uninstall -y')} {' '.join(packages)}"
 
 
 def _reinstall(installed: list[str]) -> str:
-    removal = f"run: pip uninstall -y {' '.join(installed)}; then, " if installed else ""
+    removal = f"{_uninstall(installed)}; then, " if installed else ""
     return f"{removal}{how_to_install()}"
