@@ -6,6 +6,7 @@ from pathlib import Path
 
 import numpy as np
 import pytest
+from drawn_objects import RED
 from flawed_results import ON_PAW, ON_SHADOW, PAW, SHADOW, list_frames_with, save_flawed_project
 from stand_ins.disks import after_creating_partial_output
 
@@ -14,9 +15,12 @@ from isomer.errors import InputError
 from isomer.media.images.files import read_image
 from isomer.objects.corrections import Correction
 from isomer.pipeline import add_corrections, open_project
+from isomer.pipeline.sheets.changes import choose_positions
+from isomer.pipeline.sheets.pictures import Grid
 from isomer.storage.project import find_video, lock_project, read_project
 
-ADD_PAW, REMOVE_SHADOW = "--add 84,155@3", "--remove 48,67@5"
+ADD_PAW, REMOVE_SHADOW, REMOVE_BODY = "--add 84,155@3", "--remove 48,67@5", "--remove 100,60@0"
+GREEN, RING = (40, 190, 60), (255, 40, 40)  # of the shadow, and of the mark of a click that removes
 PROJECT = Path("clip.isomer.json")
 WITH_PAW, WITH_SHADOW = [0, 6, 7], [3, 4, 5, 6, 7]  # before any correction
 
@@ -95,14 +99,104 @@ def test_deleting_all_corrections_restores_the_files(correct):
     assert read_files() == stored
 
 
-def test_the_sheet_shows_each_changed_frame_before_and_after(correct):
+def find_color(path, color, tolerance=0):
+    """Return which pixels of a sheet have a color."""
+    return np.abs(read_image(Path(path)).astype(int) - color).max(axis=2) <= tolerance
+
+
+def test_the_sheet_shows_the_source_with_the_click_and_the_cutout_before_and_after(correct):
     correct(f"{ADD_PAW} --end 3")
-    correct(f"{REMOVE_SHADOW} --start 5 --end 6 --sheet new.png")
-    red, green, blue = np.moveaxis(read_image(Path("new.png")).astype(int), 2, 0)
-    is_shadow = (green - red > 80) & (green - blue > 80)
-    assert [picture.mean() > 0.03 for picture in np.array_split(is_shadow, 4, axis=1)] == [True, False, True, False]
-    correct("--sheet all.png")  # five frames need two rows
-    assert len(read_image(Path("all.png"))) == 2 * len(is_shadow)
+    correct(f"{REMOVE_SHADOW} --start 5 --end 5 --sheet new.png")
+    shadows = np.array_split(find_color("new.png", GREEN, 25), 3, axis=1)
+    rings = np.array_split(find_color("new.png", RING), 3, axis=1)
+    assert [picture.mean() > 0.1 for picture in shadows] == [True, True, False]
+    assert [picture.sum() > 50 for picture in rings] == [True, False, False]
+    correct("--sheet all.png")
+    assert find_color("all.png", RED, 25).sum() > 2 * find_color("new.png", RED, 25).sum()  # it has the paw too
+
+
+def test_the_sheet_shows_where_a_click_has_missed(correct):
+    with pytest.warns(UserWarning, match="changes nothing"):
+        correct("--remove 5,5@0 --sheet sheet.png")
+    assert find_color("sheet.png", RING).sum() > 50
+
+
+@pytest.mark.parametrize("group_size", [2, 3])
+@pytest.mark.parametrize("count", [1, 2, 5, 7, 12])
+def test_a_sheet_fits_on_a_screen(count, group_size):
+    grid = Grid.fit(count, group_size)
+    group = {str(n): np.zeros((grid.side, grid.side, 3), np.uint8) for n in range(group_size)}
+    height, width, _ = grid.draw([group] * count).shape
+    assert (width <= 1920, height <= 1080, grid.side >= 190) == (True, True, True)
+
+
+def test_of_many_frames_the_sheet_has_the_marked_ones_and_both_ends():
+    positions = choose_positions({100, 101}, set(range(50, 500)))
+    assert len(positions) == 12
+    assert {50, 100, 101, 499} <= set(positions)
+    assert np.diff(positions).max() < 80
+
+
+def count_mask(position):
+    with open_project(PROJECT) as opened:
+        return np.count_nonzero(opened.results.maps[position] > 127)
+
+
+def test_meanings_are_drawn_without_a_change_and_each_is_taken_by_its_number(correct):
+    stored, whole = read_files(), count_mask(0)
+    meanings = json.loads("".join(correct(f"{REMOVE_BODY} --meanings meanings.png --json")))["meanings"]
+    assert len(meanings) > 1
+    assert read_files() == stored | {Path("meanings.png"): Path("meanings.png").read_bytes()}
+    for meaning in meanings:
+        lines = correct(f"{REMOVE_BODY} --end 0 --meaning {meaning['number']}")
+        assert lines[-1] == f"{PROJECT}: 1 correction"  # it has replaced the one before
+        assert whole - count_mask(0) == pytest.approx(meaning["pixels"], rel=0.1)
+    assert lines[-2] == f"correction 1 (remove 100,60@0, meaning {len(meanings)}, end 0): frame 0"
+
+
+def test_the_meanings_of_a_click_that_is_made_are_those_that_it_had(correct):
+    lines = correct(f"{REMOVE_BODY} --meanings before.png")[:-1]
+    correct(f"{REMOVE_BODY} --end 1")
+    assert correct(f"{REMOVE_BODY} --meanings again.png")[:-1] == correct("--meanings last.png")[:-1] == lines
+    assert Path("before.png").read_bytes() == Path("again.png").read_bytes() == Path("last.png").read_bytes()
+    assert correct("--meaning 2")[1].startswith("correction 1 (remove 100,60@0, meaning 2, end 1)")
+    stored = read_files()
+    correct(REMOVE_BODY)  # as the first line of a script that is run again
+    assert read_files() == stored
+
+
+def test_the_meanings_in_a_video_without_a_project_leave_none(color_network):
+    for path in Path().glob("*.isomer.*"):
+        path.unlink()
+    assert main(["correct", "clip", *REMOVE_BODY.split(), "--meanings", "meanings.png"]) == 0
+    assert sorted(path.name for path in Path().iterdir()) == ["clip", "meanings.png"]
+
+
+def test_a_point_without_a_meaning_gets_a_warning_and_a_sheet_that_shows_it(correct):
+    with pytest.warns(UserWarning, match="nothing to remove at this point"):
+        assert correct("--remove 5,5@0 --meanings meanings.png") == ["meanings.png: 0 meanings"]
+    assert find_color("meanings.png", RING).sum() > 50
+
+
+def test_strokes_paint_and_erase(correct):
+    lines = correct("--erase 48,55,48,80@5 --paint 75,154,95,154@3 --radius 18")
+    assert [line.partition(":")[0] for line in lines[:2]] == [
+        "correction 1 (erase 48,55,...@5)",
+        "correction 2 (paint 75,154,...@3)",
+    ]
+    with_paw, with_shadow = list_frames()
+    assert (3 in with_paw, 5 in with_shadow) == (True, False)
+
+
+def test_corrections_keep_their_typed_order(correct):
+    lines = correct(f"{REMOVE_SHADOW} {ADD_PAW} --add 48,67@5")
+    assert [line.split("(")[1].split(")")[0] for line in lines[:3]] == ["remove 48,67@5", "add 84,155@3", "add 48,67@5"]
+    assert 5 in list_frames()[1]
+
+
+@pytest.mark.parametrize("end", ["8", "0.34s", "00:00:00:08"])
+def test_the_length_of_the_video_is_an_end(correct, end):
+    assert correct(f"{REMOVE_SHADOW} --end {end}")[0] == "correction 1 (remove 48,67@5, end 7): frames 3 to 7"
 
 
 def test_a_project_without_corrections_has_an_empty_list_and_a_sheet(correct):
@@ -119,6 +213,17 @@ def test_a_project_without_corrections_has_an_empty_list_and_a_sheet(correct):
         (f"{REMOVE_SHADOW} --start soon", "--start soon: "),
         ("--start 4", "--start 4: leaves out the corrected frame, 3"),
         ("--undo --end 4", "--end 4: limits new corrections"),
+        (f"{REMOVE_SHADOW} {ADD_PAW} --meaning 2", "--meaning 2: needs one point"),
+        (f"{REMOVE_SHADOW} --meaning 0", "--meaning 0: "),
+        ("--box 1,1,50,50@0 --meanings m.png", "--meanings m.png: needs one point"),
+        (f"{REMOVE_SHADOW} --meanings m.png --undo", "leave out --undo"),
+        ("--undo --meaning 2", "--meaning 2: takes a new point"),
+        (f"{REMOVE_SHADOW} --radius 5", "--radius 5: is the size of a brush"),
+        ("--paint 10,10@0 --radius wide", "--radius wide: must be 1 to"),
+        ("--paint 10,10,20@0", "--paint 10,10,20@0: must be one or more points"),
+        ("--erase 10,10", "--erase 10,10: must be one or more points with a time"),
+        ("--erase 10,10,900,10@0", "outside the frame"),
+        ("--erase 0.5,nan@0", "must be 0 to 1"),
         ("--delete 2", "correction 2: no such correction; use 1"),
         (f"--delete 1 3 {REMOVE_SHADOW}", "correction 3: no such correction"),
         (f"{REMOVE_SHADOW} --sheet sheet.mp4", "sheet.mp4: not an image format"),
@@ -134,7 +239,7 @@ def test_bad_arguments_are_refused_in_a_line_and_change_nothing(correct, capsys,
     assert read_files() == stored
 
 
-@pytest.mark.parametrize("arguments", ["--list", "--delete 1", "--end 3", "--sheet sheet.png"])
+@pytest.mark.parametrize("arguments", ["--list", "--delete 1", "--end 3", "--sheet a.png", "--meanings a.png"])
 def test_a_video_without_a_project_is_not_segmented_to_look_at_its_corrections(capsys, arguments):
     PROJECT.unlink()
     assert main(["correct", "clip", *arguments.split()]) == 2

@@ -30,7 +30,7 @@ def correct(folder: Path, boxes: list[MovingBox], stored: list[int], painted: li
     truth = np.array(truth)
     results = store_labels(np.uint8([0, *stored])[truth])
     Image.fromarray(np.uint8(colors)[np.uint8([0, *painted])[truth[1]]]).save(folder / "mask.png")
-    (correction,) = parse_corrections(results.frame_times, mask=[f"{folder / 'mask.png'}@1"])
+    (correction,) = parse_corrections(results.frame_times, [("mask", f"{folder / 'mask.png'}@1")])
     with Session([frame.image for frame in frames], results) as session:
         session.add(Correction.from_dict(json.loads(json.dumps(correction.to_dict()))))  # as a project stores it
         session.finish()

@@ -36,7 +36,7 @@ def recording(tmp_path_factory: pytest.TempPathFactory) -> Path:
 )
 def test_points_and_limits_mean_the_frame_that_is_shown(recording: Path, time: str, index: int) -> None:
     source = open_frames(recording)
-    [correction] = parse_corrections(TIMES, add=[f"0.5,0.5@{time}"], source=source)
+    [correction] = parse_corrections(TIMES, [("add", f"0.5,0.5@{time}")], source=source)
     [point] = resolve_points("at", [f"0.5,0.5@{time}"], source)
     assert (correction.frame, locate_point(source, str(point)).position) == (index, index)
     assert parse_limits(TIMES, source, start=time, end=time) == {"start": index, "end": index}

@@ -3,6 +3,7 @@
 from pathlib import Path
 from typing import Any
 
+import cv2
 import numpy as np
 import pytest
 from serving import Start, TestClient, encode_images, gray, masks, submit, two_squares, wait
@@ -111,14 +112,16 @@ def test_a_restored_correction_is_not_read_again(job: Job) -> None:
     assert job.list_removed() == [[*range(COUNT)], []]
 
 
-def test_the_sheet_has_a_pair_of_pictures_for_each_changed_frame(job: Job) -> None:
+def test_the_sheet_has_three_pictures_of_each_changed_frame(job: Job) -> None:
     assert job.client.get(f"{job.address}/sheet").headers["content-type"] == "image/png"
     job.send("POST", body=LEFT | {"start": 2, "end": 2})
     one = gray(job.client.get(f"{job.address}/sheet").content)
-    before, after = (np.ptp(half[..., [0, 2]], axis=2) > 100 for half in np.array_split(one, 2, axis=1))  # orange
-    assert before.mean() > 0.1 > 10 * after.mean()
+    source, before, after = (np.ptp(third[..., [0, 2]], axis=2) > 100 for third in np.array_split(one, 3, axis=1))
+    assert min(source.mean(), before.mean()) > 0.1 > 10 * after.mean()  # of orange
     job.send("PATCH", "/1", {"end": 4})
-    assert gray(job.client.get(f"{job.address}/sheet").content).shape[:2] == (len(one), 3 * one.shape[1])
+    is_drawn = (gray(job.client.get(f"{job.address}/sheet").content) < 250).any(axis=2)  # of pictures and captions
+    areas = cv2.connectedComponentsWithStats(is_drawn.view(np.uint8))[2][1:, cv2.CC_STAT_AREA]
+    assert np.count_nonzero(areas > 10_000) == 3 * 3
 
 
 @pytest.mark.parametrize(

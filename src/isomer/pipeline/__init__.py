@@ -1,10 +1,10 @@
 """From a video to its results, and from these to outputs."""
 
-from isomer.pipeline.correction_sheet import draw_correction_sheet
 from isomer.pipeline.objects import find_objects
 from isomer.pipeline.outputs import read_results, segment_frames, select_maps, write_outputs
 from isomer.pipeline.projects import add_corrections, open_project
 from isomer.pipeline.segmenter import Segmenter
+from isomer.pipeline.sheets.changes import draw_correction_sheet
 from isomer.pipeline.storage.store import create_results, identify_objects
 from isomer.pipeline.video import Summary, segment_video
 

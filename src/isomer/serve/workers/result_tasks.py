@@ -31,9 +31,9 @@ from isomer.objects.tracked_object import TrackedObject
 from isomer.objects.video_objects import VideoObjects
 from isomer.options import VideoOptions
 from isomer.pipeline import read_results, select_maps
-from isomer.pipeline.correction_sheet import draw_correction_sheet
 from isomer.pipeline.hiding.objects import HiddenObjects
 from isomer.pipeline.outputs import SegmentedFrames
+from isomer.pipeline.sheets.changes import draw_correction_sheet
 from isomer.pipeline.titles import fix_title
 from isomer.pipeline.viewports import plan_viewports
 from isomer.pipeline.writing import write_results
