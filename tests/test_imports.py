@@ -14,7 +14,8 @@ FILES = {
 }
 LAYERS = {
     "errors": [],
-    "masks": [],
+    "opencv": [],
+    "masks": ["opencv"],
     "weights": ["errors"],
     "system": ["errors", "masks"],
     "options": ["system", "weights"],
