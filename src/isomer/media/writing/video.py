@@ -74,7 +74,8 @@ class Encoding:
     stores_pixel_aspect: bool = True  # whether FFmpeg can store a pixel aspect in these files
     keeps_color_space: bool = False  # whether the video has the color space of the source, not BT.709
     tag: str = ""  # name of the codec in the file, if FFmpeg's default does not play everywhere
-    # more options of the encoder for large frames, which replace those of the same name
+    # more options of the encoder for frames above `HD_FRAME`, and above `LARGE_FRAME`
+    hd_options: dict[str, str] = field(default_factory=dict)
     large_options: dict[str, str] = field(default_factory=dict)
     muxer_options: dict[str, str] = field(default_factory=dict)  # options of the file format, besides those of all
 
@@ -85,6 +86,8 @@ _H264 = Encoding(
     # x264's macroblock tree gives other bytes from run to run on a busy machine with AVX-512.
     {"preset": "superfast", "crf": "21", "x264-params": "mbtree=0"},
     (".mp4", ".mov", ".mkv"),
+    # Trying out B-frames and weights takes a fifth of the time, and such frames get no smaller or better by it.
+    hd_options={"b_strategy": "0", "weightp": "0"},
     large_options={"bf": "0"},  # frames that wait for later ones take 220 MB at 4K
 )
 _VP9 = Encoding(
@@ -294,7 +297,8 @@ class VideoWriter(FrameWriter):
     def _add_stream(self) -> VideoStream:
         encoding = self._encoding
         width, height = (side + side % 2 * self._has_even_sides for side in self._size)
-        options = encoding.options | (encoding.large_options if width * height > LARGE_FRAME else {})
+        options = encoding.options | (encoding.hd_options if width * height > HD_FRAME else {})
+        options |= encoding.large_options if width * height > LARGE_FRAME else {}
         try:
             stream = self._container.add_stream(encoding.codec, rate=self._rate, options=options)
         except av.codec.codec.UnknownCodecError as error:

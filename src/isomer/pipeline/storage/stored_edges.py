@@ -5,13 +5,13 @@ has found an object late, then computes only the edges of the parts that are new
 """
 
 import hashlib
+import math
 import zipfile
 from collections.abc import Generator
 from contextlib import ExitStack, suppress
 from itertools import count
 from pathlib import Path
 
-import cv2
 import numpy as np
 
 from isomer.edges.edge_refiner import RefineEdges
@@ -31,7 +31,6 @@ from isomer.system.files import atomic_path
 from isomer.system.zips import open_zip
 
 _PLANES = "alpha", "is_far"  # of a `Matte`
-_PACK_BITS = 32773  # TIFF's number for run lengths
 _MAX_BYTES = MAX_BYTES // 4  # beyond which no more are kept: they would push out maps of other videos, which cost more
 
 type _Writer = Generator[None, tuple[Matte, bytes] | None]
@@ -67,7 +66,7 @@ class StoredEdges(ExitStack):
                 file = folder / f"{EDGES}-{position}.zip"
                 part = self._open(file, position) or self._create(file)
             if isinstance(part, zipfile.ZipFile):
-                alpha, is_far = (_decode(part.read(f"{name}/{position % ANCHOR_INTERVAL}.tiff")) for name in _PLANES)
+                alpha, is_far = (_decode(part.read(f"{name}/{position % ANCHOR_INTERVAL}")) for name in _PLANES)
                 soft = SoftAlpha(alpha) if self._kind == "matte" else None
                 return SegmentedFrame.from_frame(frame, Matte(alpha, values, is_far), alpha=soft)
             segmented = refine(frame, values, hair)
@@ -109,7 +108,7 @@ class StoredEdges(ExitStack):
                     break
                 matte, digest = item
                 for name in _PLANES:
-                    files.writestr(zipfile.ZipInfo(f"{name}/{number}.tiff"), data := _encode(getattr(matte, name)))
+                    files.writestr(zipfile.ZipInfo(f"{name}/{number}"), data := _encode(getattr(matte, name)))
                     self._room -= len(data)
                 files.comment += digest
                 if self._room < 0:
@@ -117,13 +116,24 @@ class StoredEdges(ExitStack):
 
 
 def _hash_maps(values: Image, hair: Image | None) -> bytes:
-    return hashlib.blake2b(values.tobytes() + (b"" if hair is None else hair.tobytes()), digest_size=16).digest()
+    return hashlib.sha256(values.tobytes() + (b"" if hair is None else hair.tobytes())).digest()
 
 
 def _encode(plane: Image) -> bytes:
-    """Return a TIFF of run lengths. A PNG has half its size, but takes eight times as long to write."""
-    return cv2.imencode(".tiff", plane, [cv2.IMWRITE_TIFF_COMPRESSION, _PACK_BITS])[1].tobytes()
+    """Return the runs of equal words of a plane. It is own code for speed: a TIFF takes eight times as long to read."""
+    words = np.ascontiguousarray(plane).view(_choose_word(plane.shape[1])).ravel()
+    ends = np.append(np.flatnonzero(words[1:] != words[:-1]), len(words) - 1)
+    header = [plane.shape[1], len(ends)]
+    return np.concatenate([header, np.diff(ends, prepend=-1)]).astype("<u4").tobytes() + words[ends].tobytes()
 
 
 def _decode(data: bytes) -> Image:
-    return np.asarray(cv2.imdecode(np.frombuffer(data, np.uint8), cv2.IMREAD_UNCHANGED), np.uint8)
+    width, run_count = np.frombuffer(data, "<u4", 2).tolist()
+    lengths = np.frombuffer(data, "<u4", run_count, offset=8)
+    words = np.frombuffer(data, _choose_word(width), offset=8 + lengths.nbytes)
+    return words.repeat(lengths).view(np.uint8).reshape(-1, width)
+
+
+def _choose_word(width: int) -> str:
+    """Return the longest type of integer into which the rows of a plane can be divided."""
+    return f"u{math.gcd(width, 8)}"
