@@ -41,7 +41,7 @@ PAGES = [
 ]
 _WORD = r"(?:\"[^\"\n]+\"|[\w./<>=\[\]-]+)"
 _COMMAND = re.compile(rf"pip install ({_WORD}(?: {_WORD})*)")
-_GIT_COMMAND = re.compile(r'pip install --prefer-binary "(isomer-vos\[\w+\]) @ git\+https://HOST/PATH\.git"')
+_GIT_COMMAND = re.compile(r'(?:pip|uv tool) install [\w .-]+ "(isomer-vos\[\w+\]) @ git\+https://HOST/PATH\.git"')
 
 
 @cache
@@ -134,7 +134,7 @@ def test_pip_accepts_the_commands_for_other_packages(pip: list[str]) -> None:
 def test_pip_understands_the_git_urls_of_the_readme() -> None:
     parse = pytest.importorskip("pip._vendor.packaging.requirements").Requirement
     readme = (ROOT / "README.md").read_text(encoding="utf-8")
-    (package,) = _GIT_COMMAND.findall(readme)
+    (package,) = set(_GIT_COMMAND.findall(readme))  # that of pip and of uv
     (local_url,) = re.findall(r"write `(git\+file:[^`]+)`", readme)
     requirement, project = parse(f"{package} @ {local_url}"), read_project()
     assert requirement.name == project["name"]

@@ -2,7 +2,6 @@
 
 import json
 import shutil
-import time
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
@@ -13,6 +12,7 @@ import numpy as np
 import pytest
 from PIL import Image
 from serving import decode_video
+from waiting import attempts, wait_until
 
 webdriver = pytest.importorskip("selenium.webdriver", reason="selenium is not installed")
 
@@ -103,9 +103,7 @@ def until(browser: Any, condition: str) -> Any:
           await new Promise((resolve) => setTimeout(resolve, 40));
         }}
     }})()"""
-    while not (value := browser.execute_script(script)):
-        pass
-    return value
+    return wait_until(lambda: browser.execute_script(script))
 
 
 def until_state(browser: Any, text: str = "") -> None:
@@ -258,8 +256,10 @@ def download(browser: Any, folder: Path, format_name: str | None = None, frame_t
     selector += f"[data-frame='{frame_type}']" if frame_type else ""
     browser.find_element("css selector", selector).click()
     until(browser, "document.getElementById('download-progress').hidden")
-    while not (paths := list(folder.glob("*"))) or any(_is_partial(path) for path in paths):
-        time.sleep(0.05)
+    for _ in attempts():
+        paths = list(folder.glob("*"))
+        if paths and not any(map(_is_partial, paths)):
+            break
     return paths[0]
 
 

@@ -3,7 +3,6 @@
 import io
 import socket
 import threading
-import time
 import zipfile
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
@@ -15,6 +14,7 @@ import cv2
 import numpy as np
 import pytest
 from numpy.typing import NDArray
+from waiting import attempts
 
 from isomer.pipeline import Summary
 
@@ -124,11 +124,11 @@ def submit(client: TestClient, video: Path) -> dict[str, Any]:
 
 def wait(client: TestClient, job: dict[str, Any], state: str = "final") -> dict[str, Any]:
     """Poll until a job is in a state."""
-    while (job := client.get(f"/v1/jobs/{job['id']}").json())["state"] != state:
-        if job["state"] in ("done", "failed", "lost"):
-            assert state == "final", job
+    for _ in attempts(pause=0.05):
+        job = client.get(f"/v1/jobs/{job['id']}").json()
+        if job["state"] in (state, "done", "failed", "lost"):
             break
-        time.sleep(0.05)
+    assert state in ("final", job["state"]), job
     return job
 
 

@@ -21,6 +21,7 @@ from browsing import (
 from restarting import Server
 from serving import encode_images, two_squares
 from stand_ins import workers
+from waiting import attempts
 
 AXE = next(
     filter(Path.exists, (folder / "node_modules/axe-core/axe.min.js" for folder in Path(__file__).parents)), None
@@ -46,7 +47,9 @@ def test_a_video_is_corrected_with_the_keyboard(browser: Any, address: str, tmp_
     until(browser, is_shown("setup"))
     assert focus(browser) == "setup-name"
     choose(browser, "purpose", "editor")
-    while focus(browser) != "begin":
+    for _ in attempts():
+        if focus(browser) == "begin":
+            break
         press(browser, keys.TAB)
     press(browser, keys.ENTER)
     until(browser, is_shown("player"))
@@ -65,7 +68,9 @@ def test_a_video_is_corrected_with_the_keyboard(browser: Any, address: str, tmp_
     go_to_frame(browser, 4)
     until_state(browser)
     browser.execute_script("document.getElementById('scrub').focus()")
-    while focus(browser) != "picture":
+    for _ in attempts():
+        if focus(browser) == "picture":
+            break
         webdriver.ActionChains(browser).key_down(keys.SHIFT).send_keys(keys.TAB).key_up(keys.SHIFT).perform()
     square = (44 / 192, 60 / 128)
     until_pixel(browser, square, [255, 255, 255])

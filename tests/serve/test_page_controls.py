@@ -1,7 +1,6 @@
 """What the controls of the page change."""
 
 import re
-import time
 from collections.abc import Iterator
 from fractions import Fraction
 from pathlib import Path
@@ -44,6 +43,7 @@ from serving import (
     unzip,
 )
 from stand_ins import workers
+from waiting import wait_until
 
 from isomer.media.images.files import encode_image
 from isomer.options import QUALITY_PRESETS, VideoOptions
@@ -98,8 +98,7 @@ def test_soft_edges_of_a_paused_frame_are_those_of_the_download(browser: Any, ad
     rgba = gray(data)[32].astype(float)
     expected = rgba[:, 2::-1] * rgba[:, 3:] / 255
     assert np.abs(clean - expected).max() > 10
-    while np.abs(read_pixels(browser, row) - expected).max() > 2:
-        time.sleep(0.1)
+    wait_until(lambda: np.abs(read_pixels(browser, row) - expected).max() <= 2)
 
 
 @pytest.mark.parametrize("aspect", ["1/1", "3/2"])

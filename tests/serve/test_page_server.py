@@ -1,7 +1,6 @@
 """The page while its server stops, refuses or asks for a token."""
 
 import json
-import time
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
@@ -23,6 +22,7 @@ from restarting import Server
 from serving import encode, encode_images, two_squares
 from stand_ins import workers
 from stand_ins.servers import hold_upload_checks
+from waiting import wait_until
 
 from isomer.serve.access.tokens import add_token
 
@@ -88,8 +88,7 @@ def test_an_upload_can_be_cancelled_while_it_is_checked(browser: Any, tmp_path: 
         browser.find_element("id", "cancel").click()
         until(browser, is_shown("start"))
         workers.release(tmp_path / "jobs")
-        while list((tmp_path / "jobs").glob("*/")):
-            time.sleep(0.1)
+        wait_until(lambda: not list((tmp_path / "jobs").glob("*/")))
         assert not browser.find_elements("css selector", "#saved-videos li")
 
 
@@ -140,5 +139,4 @@ def test_a_job_can_be_cancelled(browser: Any, tmp_path: Path, segment: Any, butt
         until(browser, f"location.hash && {is_shown(button)}")
         browser.find_element("id", button).click()
         until(browser, is_shown("start"))
-        while list((tmp_path / "jobs").glob("*/")):
-            time.sleep(0.1)
+        wait_until(lambda: not list((tmp_path / "jobs").glob("*/")))

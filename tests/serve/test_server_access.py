@@ -12,6 +12,7 @@ from serving import (
 )
 from stand_ins import workers
 from stand_ins.machines import register_media_type
+from waiting import attempts
 
 from isomer.serve.access.guard import HTTPException, RateLimit
 from isomer.serve.app import PAGE
@@ -89,8 +90,9 @@ def test_media_types_do_not_depend_on_the_machine(start: Start) -> None:
 
 def test_too_many_requests_are_refused_also_with_a_wrong_token(start: Start) -> None:
     client = start(workers.quick, token="sesame", requests_per_minute=2)
-    while (response := client.get("/metrics")).status_code == 401:
-        pass
+    for _ in attempts(pause=0):
+        if (response := client.get("/metrics")).status_code != 401:
+            break
     assert (response.status_code, 0 < int(response.headers["retry-after"]) <= 60) == (429, True)
     assert client.get("/health").status_code == 200
 

@@ -3,7 +3,6 @@
 import asyncio
 import json
 import socket
-import time
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, suppress
 from dataclasses import replace
@@ -17,6 +16,7 @@ from stand_ins import temporarily, workers
 from stand_ins.limits import set_limits
 from stand_ins.servers import hold_results, keep_idle_connections_in_uvicorn
 from starlette.types import Receive, Scope, Send
+from waiting import attempts, wait_until
 
 from isomer.options import VideoOptions
 from isomer.serve.jobs import Job, JobState
@@ -69,8 +69,7 @@ def test_idle_connections_are_closed_to_free_their_slots() -> None:
             if sent_bytes:
                 for client in idle:
                     client.sendall(sent_bytes)
-            while status(address) != b"200":
-                time.sleep(0.05)
+            wait_until(lambda: status(address) == b"200")
 
 
 @pytest.mark.heavy
@@ -99,8 +98,7 @@ def test_a_result_is_written_once_even_if_the_first_client_leaves(tmp_path: Path
         results = f"/v1/jobs/{wait(client, submit(client, clip))['id']}/results"
         with socket.create_connection((urlsplit(address).hostname, urlsplit(address).port)) as first:
             first.sendall(f"GET {results}/masks HTTP/1.1\r\nhost: localhost\r\n\r\n".encode())
-            while not client.get(results).json():
-                time.sleep(0.05)
+            wait_until(lambda: client.get(results).json())
         assert client.get(results).json(), "writing ended when the client left"
         workers.release(tmp_path / "jobs")
         assert client.get(f"{results}/masks").status_code == 200
@@ -118,9 +116,10 @@ def test_a_result_can_be_cancelled_while_it_is_written(tmp_path: Path, clip: Pat
                 hold_results()
                 pending_request = pool.submit(client.get, f"{results}/masks")
                 expected = {"kind": "masks", "frames_done": 3, "frames_total": 10}
-                while not any(file.items() >= expected.items() for file in client.get(results).json()):
+                for _ in attempts():
+                    if any(file.items() >= expected.items() for file in client.get(results).json()):
+                        break
                     assert not pending_request.done()
-                    time.sleep(0.05)
             assert client.delete(f"{results}/masks").status_code == 204
             assert pending_request.result().json()["detail"] == "masks.zip: was cancelled; request it again"
         assert client.get(results).json() == []
@@ -138,8 +137,7 @@ def test_a_request_that_waits_while_the_server_stops_gets_503_and_no_traceback(
         with serve_queue(queue) as client.base_url:
             results = f"/v1/jobs/{wait(client, submit(client, clip))['id']}/results"
             request = pool.submit(client.get, f"{results}/masks")
-            while not client.get(results).json():
-                time.sleep(0.05)
+            wait_until(lambda: client.get(results).json())
         assert request.result().status_code == 503
     assert "Traceback" not in capfd.readouterr().err
 

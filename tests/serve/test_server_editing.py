@@ -1,6 +1,5 @@
 """Working on a job as the page does: while it runs, while a correction spreads, with a brush, on its timeline."""
 
-import time
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import Any
@@ -9,6 +8,7 @@ import numpy as np
 import pytest
 from serving import Start, TestClient, encode_images, gray, masks, submit, two_squares, unzip, wait
 from stand_ins import workers
+from waiting import attempts, wait_until
 
 CLICK = {"frame": 4, "remove": [[0.37, 0.5]]}  # on the square of `clip`
 
@@ -20,9 +20,11 @@ def has_object(client: TestClient, address: str, frame: int, **params: object) -
 
 
 def wait_until_reached(client: TestClient, address: str, reached: list[list[int]]) -> dict[str, Any]:
-    while (spread := client.get(f"{address}/corrections/progress").json())["reached"] != reached:
+    for _ in attempts():
+        spread = client.get(f"{address}/corrections/progress").json()
+        if spread["reached"] == reached:
+            break
         assert (spread["error"], spread["is_complete"]) == (None, False)
-        time.sleep(0.02)
     return spread
 
 
@@ -53,7 +55,9 @@ def test_a_new_click_interrupts_the_preview(erasing) -> None:
     wait_until_reached(client, address, [[3, 5]])
     with ThreadPoolExecutor(1) as pool:
         preview = pool.submit(client.get, f"{address}/preview?interruptible=true")
-        while not preview.done():  # a click that comes before the request does not interrupt it
+        for _ in attempts(pause=0):  # a click that comes before the request does not interrupt it
+            if preview.done():
+                break
             client.post(f"{address}/corrections", json=CLICK | {"frame": 5})
             wait_until_reached(client, address, [[5, 5]])
             client.delete(f"{address}/corrections/last")
@@ -66,8 +70,8 @@ def test_a_click_waits_only_until_the_one_before_has_reached_its_frame(erasing, 
         assert client.post(f"{address}/corrections", json=CLICK).status_code == 201
     with ThreadPoolExecutor(1) as pool:
         far_click = pool.submit(client.post, f"{address}/corrections", json=CLICK | {"frame": 8})
-        while client.get(f"{address}/corrections").json()["corrections"][0]["changed"] != [[3, 5]]:
-            time.sleep(0.02)  # the server answers meanwhile
+        # The server answers meanwhile.
+        wait_until(lambda: client.get(f"{address}/corrections").json()["corrections"][0]["changed"] == [[3, 5]])
         assert not far_click.done()
         workers.release(tmp_path / "jobs")
     assert len(far_click.result().json()["corrections"]) == 4
@@ -112,8 +116,7 @@ def test_features_are_prepared_on_request(erasing, tmp_path: Path) -> None:
     client, job, address = erasing
     assert client.post(f"{address}/corrections/prepare?frame=10").status_code == 422
     assert client.post(f"{address}/corrections/prepare?frame=6").status_code == 202
-    while not (tmp_path / "jobs" / job["id"] / "prepared-7").exists():
-        time.sleep(0.02)
+    wait_until((tmp_path / "jobs" / job["id"] / "prepared-7").exists)
 
 
 @pytest.mark.heavy
@@ -122,9 +125,11 @@ def test_frames_can_be_seen_and_corrected_while_the_job_runs(start: Start, clip:
     job = submit(client, clip)
     assert (job["width"], job["fps"], job["frames_total"]) == (96, 25, 10)
     address = f"/v1/jobs/{job['id']}"
-    while (job := client.get(address).json())["progress"] < 0.5:
+    for _ in attempts():
+        job = client.get(address).json()
+        if job["progress"] >= 0.5:
+            break
         assert job["error"] is None
-        time.sleep(0.02)
     assert (job["state"], job["step"], job["frames_done"], job["progress"]) == ("running", "segmenting", 5, 0.5)
     assert client.get(f"{address}/preview/5").status_code == 409
     assert has_object(client, address, 4)

@@ -19,6 +19,7 @@ from stand_ins import workers
 from stand_ins.clocks import let_server_tasks_run_out_of_time, set_date_of_job_queue
 from stand_ins.packages import uninstall
 from stand_ins.servers import crash_worker_at_loading, instead_of_loading_the_model, serve_without_network
+from waiting import wait_until
 
 from isomer.cli.main import main
 from isomer.errors import InputError
@@ -82,8 +83,7 @@ def test_jobs_expire(start: Start, tmp_path: Path, clip: Path) -> None:
     job = wait(client, submit(client, clip))
     assert job["expires"] - job["finished"] == pytest.approx(5000)
     set_date_of_job_queue(job["expires"])
-    while client.get(f"/v1/jobs/{job['id']}").status_code != 404 or job_folders(tmp_path):
-        time.sleep(0.1)
+    wait_until(lambda: client.get(f"/v1/jobs/{job['id']}").status_code == 404 and not job_folders(tmp_path))
 
 
 def test_work_on_a_job_renews_its_time(start: Start, clip: Path) -> None:

@@ -9,6 +9,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 from stand_ins.machines import press_ctrl_c_while_a_thread_starts, refuse_threads
+from waiting import wait_until
 
 from isomer.errors import ArgumentError
 from isomer.system.prefetch import Stages, check_stop, prefetch
@@ -56,8 +57,7 @@ def test_prefetch_reads_exactly_the_requested_number_ahead(ahead: int) -> None:
 
     stream = prefetch(source(), ahead)
     assert [next(stream) for _ in range(5)] == list(range(5))
-    while len(read_items) < 5 + ahead:
-        time.sleep(0.001)
+    wait_until(lambda: len(read_items) >= 5 + ahead, pause=0.001)
     time.sleep(0.05)  # a chance to read too many
     stream.close()
     assert len(read_items) == 5 + ahead

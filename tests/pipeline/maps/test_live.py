@@ -14,6 +14,7 @@ import numpy as np
 import pytest
 from drawn_objects import BLUE, RED, ColorBackend, MovingBox, render_boxes
 from stand_ins.machines import attach_camera
+from waiting import wait_until
 
 from isomer.cli.main import main
 from isomer.datasets.synthetic.car_scene import draw_scene
@@ -46,8 +47,7 @@ class Device:
 
 
 def wait_for_frames(source: LiveSource, arrived: int) -> None:
-    while source.arrived < arrived:
-        time.sleep(0.001)
+    wait_until(lambda: source.arrived >= arrived, pause=0.001)
 
 
 def test_only_the_newest_frame_waits() -> None:
