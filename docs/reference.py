@@ -22,6 +22,7 @@ FOLDER = Path(__file__).parent
 API = {
     "isomer.segment_video": "",
     "isomer.pipeline.Summary": "",
+    "isomer.read_segmented": "",
     "isomer.Segmenter": "__call__ feed live",
     "isomer.SegmentedFrame": "mask alpha_values label_map to_supervision",
     "isomer.open_frames": "",

@@ -13,7 +13,7 @@ if TYPE_CHECKING:
     from isomer.media import SegmentedFrame, open_frames
     from isomer.model.checkpoint import load_checkpoint
     from isomer.model.zoo import create_model, list_models
-    from isomer.pipeline import Segmenter, segment_video
+    from isomer.pipeline import Segmenter, read_segmented, segment_video
 
 __version__ = "0.8.0"
 
@@ -29,6 +29,7 @@ __all__ = [
     "list_models",
     "load_checkpoint",
     "open_frames",
+    "read_segmented",
     "segment_video",
 ]
 
@@ -43,6 +44,7 @@ _MODULES = {
     "list_models": "isomer.model.zoo",
     "load_checkpoint": "isomer.model.checkpoint",
     "open_frames": "isomer.media",
+    "read_segmented": "isomer.pipeline",
     "segment_video": "isomer.pipeline",
 }
 

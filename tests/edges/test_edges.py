@@ -158,9 +158,8 @@ def test_a_lower_threshold_takes_faint_regions_and_the_map_keeps_them() -> None:
     assert np.mean(refine(image, values).mask(0.3) == (disc > 0)) > 0.99
 
 
-def test_only_matte_has_a_float_alpha_and_a_window_limits_the_object() -> None:
+def test_a_window_limits_the_object() -> None:
     image, disc = draw_disc(120, 160)
-    assert refine(image, coarsen(disc)).alpha is None
     frame = EdgeRefiner("matte", window=np.s_[10:110, 80:150])(Frame(0, image, 0, ""), coarsen(disc))
     assert not frame.alpha[:, :80].any()
     assert np.abs(frame.alpha - disc)[:, 80:].mean() < 0.02

@@ -34,7 +34,6 @@ def test_crop_gives_the_result_of_the_cropped_video(images: list[NDArray[np.uint
 
 def test_matte_is_zero_outside_the_crop(images: list[NDArray[np.uint8]], weights: Path) -> None:
     for result in segmenter(weights, edges="matte", crop=(40, 24, 160, 96))(images[:4]):
-        assert result.alpha is not None
         assert result.alpha[WINDOW].any()
         result.alpha[WINDOW] = 0
         assert not result.alpha.any()

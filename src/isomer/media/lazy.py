@@ -2,6 +2,7 @@
 
 import zlib
 from abc import ABC, abstractmethod
+from collections.abc import Callable
 from typing import Any
 
 import numpy as np
@@ -32,11 +33,16 @@ class LazyArray[Value: np.generic](ABC):
         return self._array is not None and zlib.crc32(self._array.data) != self._checksum
 
 
-def lazy_field(name: str) -> Any:
-    """Return a property for a field of a dataclass, which stores an array or a `LazyArray` and returns the array."""
+def lazy_field(name: str, compute: Callable[[Any], object] | None = None) -> Any:
+    """Return a property for a field of a dataclass, which stores an array or a `LazyArray` and returns the array.
+
+    If the field stores None, `compute` returns the array, given the instance.
+    """
 
     def get(instance: object) -> object:
         value = vars(instance)[name]
+        if value is None and compute:
+            return compute(instance)
         return value.array if isinstance(value, LazyArray) else value
 
     def store(instance: object, value: object) -> None:

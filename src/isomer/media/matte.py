@@ -1,6 +1,7 @@
 """The alpha of a frame in 8 bits, from which its float maps are computed at their first use."""
 
 from dataclasses import dataclass
+from functools import cached_property
 
 import cv2
 import numpy as np
@@ -25,6 +26,11 @@ class Matte(LazyArray[np.float32]):
     alpha: NDArray[np.uint8]
     values: NDArray[np.uint8]
     is_far: NDArray[np.uint8]
+
+    @cached_property
+    def soft_alpha(self) -> NDArray[np.float32]:
+        """Alpha in [0, 1]."""
+        return probability_from_uint8(self.alpha)
 
     def compute(self) -> Probability:
         """Return the probability map, float32 [H, W]; near the outline, `to_alpha` turns it into `alpha` again."""

@@ -3,14 +3,14 @@
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from importlib.util import find_spec
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any, cast
 
 import cv2
 import numpy as np
 from numpy.typing import NDArray
 
 from isomer.errors import MissingPackageError, for_this_python
-from isomer.masks import Window, probability_to_uint8
+from isomer.masks import Window, probability_from_uint8, probability_to_uint8
 from isomer.media.frame import Frame
 from isomer.media.labels import LabelMap, object_ids
 from isomer.media.lazy import lazy_field
@@ -26,12 +26,12 @@ type SupervisionDetections = Detections  # so that `inspect.signature` works wit
 
 @dataclass(frozen=True, eq=False, kw_only=True)
 class SegmentedFrame(Frame):
-    """A frame with its probability map and, if requested, labels and matte.
+    """A frame with its probability map, its alpha and, if requested, labels.
 
     Attributes:
         probability: Probability of the main object, float32 [H, W] in [0, 1].
         labels: Object ID at each pixel, uint8 [H, W], 0 is background; None if objects are not told apart.
-        alpha: Soft alpha of the object, float32 [H, W] in [0, 1]; None unless mattes are requested.
+        alpha: Alpha of the object in cutouts, float32 [H, W] in [0, 1]; unless it is given, it follows from the edges.
         names: Name of each object ID of `label_map` that has one, such as `{1: "person"}`.
         starts_shot: Whether it is the first frame of the video, or the first after a cut.
         shown: Alpha of those who stay uncovered in an output that hides the objects, uint8 [H, W]; None for nobody.
@@ -40,7 +40,7 @@ class SegmentedFrame(Frame):
 
     probability: NDArray[np.float32] = field(repr=False)
     labels: LabelMap | None = field(default=None, repr=False)
-    alpha: NDArray[np.float32] | None = field(default=None, repr=False)
+    alpha: NDArray[np.float32] = field(default=cast("Any", None), repr=False)
     names: Mapping[int, str] = field(default_factory=dict, repr=False)
     starts_shot: bool = field(default=False, repr=False)
     shown: NDArray[np.uint8] | None = field(default=None, repr=False)
@@ -73,23 +73,23 @@ class SegmentedFrame(Frame):
     def mask(self, threshold: float = VideoOptions.threshold) -> NDArray[np.bool_]:
         """Return the mask, bool [H, W]: the pixels whose probability is at least `threshold`, in (0, 1)."""
         matte = self._find_matte(threshold)
-        return self.probability >= threshold if matte is None else matte > 127
+        return self.probability >= threshold if matte is None else matte.alpha > 127
 
     def alpha_values(self, threshold: float = VideoOptions.threshold) -> NDArray[np.uint8]:
-        """Return the alpha of cutouts times 255, uint8 [H, W]: `alpha`, or else the probability around `threshold`."""
+        """Return the alpha of cutouts times 255, uint8 [H, W]; `threshold` moves edges that are no matte."""
         alpha = vars(self)["alpha"]
         if isinstance(alpha, SoftAlpha) and not alpha.is_edited:
             return alpha.alpha
-        if self.alpha is not None:
+        if alpha is not None:
             return probability_to_uint8(self.alpha)
         matte = self._find_matte(threshold)
-        return to_alpha(self.probability, threshold) if matte is None else matte
+        return to_alpha(self.probability, threshold) if matte is None else matte.alpha
 
-    def _find_matte(self, threshold: float) -> NDArray[np.uint8] | None:
-        """Return the stored alpha if the probability map is a `Matte` that is valid at this threshold; else None."""
+    def _find_matte(self, threshold: float) -> Matte | None:
+        """Return the `Matte` behind the probability map if there is one that is valid at this threshold; else None."""
         matte = vars(self)["probability"]
         is_known = isinstance(matte, Matte) and threshold == 0.5 and not matte.is_edited
-        return matte.alpha if is_known else None
+        return matte if is_known else None
 
     def label_map(self, threshold: float = VideoOptions.threshold) -> LabelMap:
         """Return `labels`; if objects are not told apart, the mask is object 1."""
@@ -127,4 +127,10 @@ class SegmentedFrame(Frame):
         )
 
 
-SegmentedFrame.probability, SegmentedFrame.alpha = lazy_field("probability"), lazy_field("alpha")
+def _compute_alpha(frame: SegmentedFrame) -> NDArray[np.float32]:
+    """Return the alpha of a frame that was given none."""
+    matte = frame._find_matte(VideoOptions.threshold)
+    return matte.soft_alpha if matte else probability_from_uint8(frame.alpha_values())
+
+
+SegmentedFrame.probability, SegmentedFrame.alpha = lazy_field("probability"), lazy_field("alpha", _compute_alpha)

@@ -68,31 +68,36 @@ class LayerKeywords(TypedDict, total=False):
     sticker_for: str | None
 
 
-class VideoKeywords(SegmenterKeywords, LayerKeywords, total=False):
-    """The keywords of `isomer.segment_video`."""
+class ArrayKeywords(SegmenterKeywords, total=False):
+    """The keywords of `isomer.read_segmented`."""
 
     model: Model | None
     threshold: float
+    stride: int
+    objects: bool
+    max_pixels: int
+    start: str | int | None
+    end: str | int | None
+    fps: str | float | None
+    reuse: bool
+
+
+class VideoKeywords(ArrayKeywords, LayerKeywords, total=False):
+    """The keywords of `isomer.segment_video`."""
+
     fill_holes: bool
     min_area: int
     grow: int
     shrink: int
     feather: float
     formats: Sequence[str]
-    stride: int
-    objects: bool
     background: str | Path
     fit: str
     premultiplied: bool
     audio: bool
-    max_pixels: int
-    start: str | int | None
-    end: str | int | None
     frame: str | int | None
     frame_type: str | None
     aspect: str | float | None
-    fps: str | float | None
-    reuse: bool
 
 
 def read_keywords(function: str, keywords: Mapping[str, Any], known: type, **others: Any) -> VideoOptions:

@@ -1,5 +1,6 @@
 """From a video to its results, and from these to outputs."""
 
+from isomer.pipeline.arrays import read_segmented
 from isomer.pipeline.objects import find_objects
 from isomer.pipeline.outputs import read_results, segment_frames, select_maps, write_outputs
 from isomer.pipeline.projects import add_corrections, open_project
@@ -18,6 +19,7 @@ __all__ = [
     "identify_objects",
     "open_project",
     "read_results",
+    "read_segmented",
     "segment_frames",
     "segment_video",
     "select_maps",

@@ -3,7 +3,7 @@
 import logging
 import warnings
 from collections.abc import Collection, Iterator, Mapping, Sequence
-from contextlib import ExitStack, contextmanager, suppress
+from contextlib import contextmanager, suppress
 from dataclasses import dataclass, replace
 from fractions import Fraction
 from pathlib import Path
@@ -29,7 +29,8 @@ from isomer.objects.video_objects import VideoObjects, label_shape
 from isomer.options import VideoOptions
 from isomer.options.object_selector import list_names, parse_time
 from isomer.options.option_group import get_options
-from isomer.pipeline.points import has_points, resolve_points, select_at_points
+from isomer.pipeline.points import has_points, select_at_points
+from isomer.pipeline.selection import Selection, resolve_selection
 from isomer.pipeline.storage.migration import back_up_project, migrate_project
 from isomer.pipeline.storage.store import finish_tracking, identify_objects, open_session
 from isomer.pipeline.writing import write_results
@@ -142,14 +143,20 @@ def write_project(
 ) -> FrameCount:
     """Write outputs of a project, or of its part from `start` to `end`."""
     excerpt, positions = opened.select_excerpt(options.start, options.end)
-    frames, results, options = opened.frames, opened.results, opened.project.completed(options)
-    keep, drop = (resolve_points(name, getattr(options, name), frames) for name in ("keep", "drop"))
-    options = replace(options, keep=keep, drop=drop)
-    with ExitStack() as stack:
-        if has_points(options):  # they change IDs, and the project shall stay as it is
-            results = stack.enter_context(results.copy())
-            options = select_at_points(frames, results, options)
-        return write_results(frames, results, options, outputs, excerpt, positions)
+    with select_in_project(opened, options) as selection:
+        return write_results(*selection, outputs, excerpt, positions)
+
+
+@contextmanager
+def select_in_project(opened: OpenProject, options: VideoOptions) -> Iterator[Selection]:
+    """Yield what an output of a project shows, given the options of the output."""
+    frames = opened.frames
+    options, _ = resolve_selection(frames, opened.project.completed(options))
+    if not has_points(options):
+        yield Selection(frames, opened.results, options)
+        return
+    with opened.results.copy() as results:  # points change IDs, and the project shall stay as it is
+        yield Selection(frames, results, select_at_points(frames, results, options))
 
 
 def add_corrections(

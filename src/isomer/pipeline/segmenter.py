@@ -1,15 +1,17 @@
 """Segment frames in memory."""
 
 from collections.abc import Callable, Generator, Iterator
+from contextlib import closing
 from dataclasses import replace
-from typing import Unpack
+from typing import Unpack, cast
 
 from isomer.errors import InputError
 from isomer.flow.network_input import NetworkInput
-from isomer.media import SegmentedFrame
+from isomer.media import FrameSource, SegmentedFrame
 from isomer.options import VideoOptions
 from isomer.options.keywords import SegmenterKeywords, read_keywords, show_keywords
 from isomer.options.option_group import get_options
+from isomer.pipeline.arrays import find_corrections, read_video
 from isomer.pipeline.frames.checked_frames import CheckedFrames, Frames, open_capture
 from isomer.pipeline.frames.fork_guard import check_process
 from isomer.pipeline.map_task import MapTask
@@ -54,7 +56,8 @@ class Segmenter:
         Args:
             frames: At least two `Frame`s, RGB images, uint8 [H, W, 3], or Pillow images, in order and of one size; or
                 an OpenCV capture. Images are copied. They are read in another thread unless `ahead` is 0, and several
-                times for `at`, `for_hiding`, `keep`, `drop` and `names`.
+                times for `at`, `for_hiding`, `keep`, `drop` and `names`. A video from `open_frames` has the corrections
+                of the project beside it.
             object_threshold: Minimum probability of an object, in (0, 1), to give objects IDs in `labels`; None
                 for no IDs.
             at: Point on the object to segment instead of the main one, as (x, y, index of the frame). Whole numbers
@@ -70,12 +73,15 @@ class Segmenter:
         _check_threshold(object_threshold)
         if for_hiding:
             options = replace(options, invert=True, background="blur")  # all covers have the same masks
-        if not (at or options.needs_all_frames):
+        project = find_corrections(frames)
+        if not (at or project or options.needs_all_frames):
             return self._stream.segment(frames, object_threshold)
         if object_threshold is not None:
             options = replace(options, objects=True, threshold=object_threshold)
         if at:
             check_location(at, options)
+        if project:
+            return read_video(cast("FrameSource", frames), project, options, at)
         lacks_tracker = options.segments_for_hiding and not self._stream.tracks
         return segment_frames(self._check(frames), options, None if lacks_tracker else self._stream, at)
 
@@ -88,6 +94,9 @@ class Segmenter:
         Raises:
             InputError: As for a call; the frames have to be readable several times.
         """
+        if find_corrections(frames):
+            with closing(self(frames)) as segmented:
+                return write(segmented)
         return feed_frames(self._check(frames), write, self._options, self._stream)
 
     def live(

@@ -2,15 +2,16 @@
 
 from collections.abc import Callable, Collection, Iterable, Iterator
 from contextlib import contextmanager, suppress
+from dataclasses import replace
 from typing import NamedTuple
 
 from isomer.errors import ArgumentError
-from isomer.media import Frame
+from isomer.media import Frame, FrameSource
 from isomer.media.frame import seek_frames
 from isomer.media.reading.sampling import SampledFrames
 from isomer.options import VideoOptions
 from isomer.options.object_selector import FramePoint, format_point, parse_selector
-from isomer.pipeline.points import Location, locate_point, select_at_points, select_chosen
+from isomer.pipeline.points import Location, locate_point, resolve_points, select_at_points, select_chosen
 from isomer.pipeline.storage.store import Store, with_tracker
 from isomer.pipeline.stream import Stream
 from isomer.storage import Results
@@ -28,6 +29,15 @@ class Selection(NamedTuple):
     frames: Iterable[Frame]
     results: Results
     options: VideoOptions
+
+
+def resolve_selection(
+    frames: FrameSource, options: VideoOptions, at: Location | None = None
+) -> tuple[VideoOptions, str | None]:
+    """Return options and `at` with fractions and frame indices in place of the pixels and timecodes of points."""
+    keep, drop = (resolve_points(name, getattr(options, name), frames) for name in ("keep", "drop"))
+    point = str(resolve_points("at", [format_point(at)], frames)[0]) if at else None
+    return replace(options, keep=keep, drop=drop), point
 
 
 @contextmanager

@@ -16,10 +16,10 @@ from isomer.media.writing.formats import find_existing, warn_unused_options
 from isomer.media.writing.still import find_formats
 from isomer.options import VideoOptions
 from isomer.options.keywords import VideoKeywords, read_keywords, show_keywords
-from isomer.options.object_selector import format_point
 from isomer.pipeline.corrected import find_corrected, write_corrected
-from isomer.pipeline.points import Location, check_location, resolve_points
+from isomer.pipeline.points import Location, check_location
 from isomer.pipeline.projects import open_project, write_project
+from isomer.pipeline.selection import resolve_selection
 from isomer.pipeline.writing import segment_to_outputs
 from isomer.storage.project import is_project
 from isomer.system.damage import record_damage
@@ -99,12 +99,7 @@ def write_video(
 ) -> Summary:
     """Do what `segment_video` describes, with options that have been read; for `overwrite` see `output_paths`."""
     started, options = time.perf_counter(), choose_formats(options, output)
-    if not isinstance(video, (str, Path)):
-        raise ArgumentError("video", type(video).__name__, "not a path; isomer.Segmenter takes frames")
-    if at and is_project(video):
-        raise ArgumentError("at", at, "not for project files; use isomer correct --add")
-    if at:
-        check_location(at, options)
+    check_input(video, at, options)
     output_formats = list(find_formats(options).values())
     warn_unused_options(options, list(map(find_format, options.formats)))
     image16 = any(form.needs_image16 for form in output_formats)
@@ -118,9 +113,7 @@ def write_video(
             source = open_frames(video, options.max_pixels, fps=options.fps, audio=options.audio, deep=image16)
             _log.debug("%s: %d x %d pixels, %s frames, %.5g a second", video, *source.size, source.count, source.fps)
             frames = select_frames(source, options.stride, options.start, options.end)
-        keep, drop = (resolve_points(name, getattr(options, name), frames) for name in ("keep", "drop"))
-        options = replace(options, keep=keep, drop=drop)
-        point = str(resolve_points("at", [format_point(at)], frames)[0]) if at else None
+        options, point = resolve_selection(frames, options, at)
         paths = output_paths(frames, output, output_formats, overwrite=overwrite)
         outputs, replaced = list(zip(output_formats, paths, strict=True)), find_existing(paths)
         if opened:
@@ -131,3 +124,13 @@ def write_video(
             count = segment_to_outputs(frames, outputs, options, at=point)
     seconds = time.perf_counter() - started
     return Summary(paths, count.total, seconds, count.to_check, replaced, is_damaged=bool(damaged))
+
+
+def check_input(video: str | Path, at: Location | None, options: VideoOptions) -> None:
+    """Raise ArgumentError unless a video is a path, and a point goes with it and with the options."""
+    if not isinstance(video, (str, Path)):
+        raise ArgumentError("video", type(video).__name__, "not a path; isomer.Segmenter takes frames")
+    if at and is_project(video):
+        raise ArgumentError("at", at, "not for project files; use isomer correct --add")
+    if at:
+        check_location(at, options)
