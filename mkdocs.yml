@@ -55,6 +55,7 @@ nav:
       - Many videos: batch.md
       - Other runtimes: export.md
       - Speed and quality: performance.md
+      - What Isomer stores: storage.md
   - Look it up:
       - Commands: cli.md
       - Python reference: api.md

@@ -153,11 +153,13 @@ def test_the_readme_has_the_figures_of_the_benchmarks() -> None:
     figures = (ROOT / "benchmarks" / "README.md").read_text(encoding="utf-8")
     columns = []
     for measure in ("flawed", "relative time", "peak memory, GB"):
-        [values] = re.findall(rf"^\| `whole` \| {measure} \| (.*) \|$", figures, re.MULTILINE)
-        columns.append(values.split(" | "))
+        cells = re.findall(rf"^\| `whole` \| {measure} \|(.*)$", figures, re.MULTILINE)  # a row for each processor
+        columns.append(re.findall(r"[\d.]+", "".join(cells)))
     readme = (ROOT / "README.md").read_text(encoding="utf-8")
     rows = re.findall(r"\| ([\d.]+) % \| ([\d.]+) \| ([\d.]+) GB \|$", readme, re.MULTILINE)
     assert rows == list(zip(*columns, strict=True))
+    [davis] = re.findall(r"^\| all 20 validation sequences .* \| ([\d.]+) \| ([\d.]+) \|$", figures, re.MULTILINE)
+    assert re.findall(r"the default scores ([\d.]+) of 100 .* `best` ([\d.]*\d)", readme) == [davis]
 
 
 def test_all_output_formats_are_documented() -> None:

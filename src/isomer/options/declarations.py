@@ -350,7 +350,7 @@ class VideoOptions(LayerOptions, MaskAdjustments, SegmenterOptions):
 
     @property
     def has_free_weights(self) -> bool:
-        """Whether the main network states a license that allows paid work, as all other networks do."""
+        """Whether the main network states a license that allows paid work, as those of all other networks do."""
         return isinstance(self.backend, str) and describe_model(self.preset_values.model).license in FREE_LICENSES
 
     @property
