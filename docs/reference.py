@@ -76,22 +76,17 @@ FURTHER_NAMES = (
 
 _NOTE = "<!-- Written by docs/reference.py. Change the code, and run it again. -->"
 _COMMANDS_INTRODUCTION = """\
-`isomer clip.mp4` is short for `isomer segment clip.mp4`. `isomer COMMAND --help` lists the main options of a command,
-and `--help-all` lists all of them. Options that several commands have are under [Shared options](#shared-options).
+`isomer clip.mp4` is short for `isomer segment clip.mp4`. `isomer COMMAND --help` explains a command and its
+main options, and `--help-all` lists all of them.
 
-* On a terminal, Isomer asks before it replaces a file that you have named, and a default name that is taken gets a
-  number: `clip_overlay-2.mp4`. Without a terminal, it replaces only its own unchanged outputs, and says so in the last
-  line of standard error. To replace other files or corrections, add `--overwrite`.
-* One bar covers all steps of a command. It names the step, and gives the time left once the speed is steady. Without
-  a terminal, you get a line every ten seconds.
+* One progress bar covers all steps of a command. Without a terminal, you get a line every ten seconds.
+* [Formats](formats.md#what-is-written) lists the values of `--format`.
 * `-q` prints only warnings and errors. `-v` also prints debug messages and tracebacks.
 * With `--json`, standard output is one JSON object, such as `{"outputs": ["masks"], "frames": 72, "seconds": 2.9}`.
-
-To let your shell complete commands and options, run `pip install ".[completion]"`. Then follow
-[`isomer completion`](#isomer-completion)."""
+* For completion in your shell, run `pip install ".[completion]"`, and follow `isomer completion --help`."""
 _API_INTRODUCTION = """\
-This page lists what is public. Any other name is internal and can change in any release, even if you can import it.
-[Python](python.md) has examples."""
+This page lists what is public. Any other name can change in any release.
+[Python](python.md) has examples. Bad input raises `InputError`; `help()` lists the cases of each function."""
 _EVERYWHERE = {"--help", "--help-all", "--quiet", "--verbose"}
 
 
@@ -108,18 +103,19 @@ def describe_commands() -> Iterator[str]:
     parsers = _list_parsers()
     rows = {name: _list_rows(parser) for name, parser in parsers.items()}
     shared = _find_shared_rows(rows)
+    groups = _group_rows(shared, parsers)
     for name, parser in parsers.items():
-        yield from (f"## isomer {name}", _escape(inspect.cleandoc(parser.description or "")))
+        summary = (parser.description or "").partition("\n")[0]  # the pages of the topics say the rest
+        yield from (f"## isomer {name}", _escape(summary))
         if own_rows := [row for row in rows[name] if row not in shared]:
             yield _format_table(own_rows)
-        if flags := [f"`{row.flag}`" for row in rows[name] if row in shared]:
-            yield f"[Shared options](#shared-options): {', '.join(flags)}."
-        if parser.epilog and parser.epilog.startswith("formats:"):
-            yield "[Formats](formats.md#what-is-written) lists the values of `--format`."
-        elif parser.epilog:
+        if names := [text for title, group in groups.items() for text in _name_rows(title, group, rows[name])]:
+            yield f"[Shared options](#shared-options): {'; '.join(names)}."
+        if parser.epilog and not parser.epilog.startswith("formats:"):  # those have their page
             yield f"```text\n{parser.epilog}\n```"
     yield from ("## Shared options", "If a command's own table has one of these options, that table applies to it.")
-    yield _format_table(shared)
+    for title, group in groups.items():
+        yield from (f"### {title}", _format_table(group))
 
 
 def _list_parsers() -> dict[str, argparse.ArgumentParser]:
@@ -141,9 +137,33 @@ def _list_rows(parser: argparse.ArgumentParser) -> list[_Row]:
 
 def _find_shared_rows(rows: dict[str, list[_Row]]) -> list[_Row]:
     """Return the options that several commands describe alike; of a flag with several texts, the most common one."""
-    counts = Counter(row for command_rows in rows.values() for row in command_rows if row.flag)
+    counts = Counter(row for command_rows in rows.values() for row in command_rows if row.flag.startswith("--"))
     commonest = {row.flag: row for row, count in reversed(counts.most_common()) if count > 1}
     return [row for row in counts if commonest.get(row.flag) == row]
+
+
+def _group_rows(rows: list[_Row], parsers: dict[str, argparse.ArgumentParser]) -> dict[str, list[_Row]]:
+    """Return options by the title under which `--help-all` lists them, in the first command that has them."""
+    help_groups = [group for parser in parsers.values() for group in parser._action_groups]
+    groups: dict[str, list[_Row]] = {}
+    for row in rows:
+        titles = (
+            group.title for group in help_groups for each in group._group_actions if row.flag in each.option_strings
+        )
+        groups.setdefault(next(titles), []).append(row)
+    return groups
+
+
+def _name_rows(title: str, group: list[_Row], command_rows: list[_Row]) -> Iterator[str]:
+    """Yield which options of a group a command has, if any: their flags, or the group and those that it lacks."""
+    present = [f"`{row.flag}`" for row in group if row in command_rows]
+    lacking = [f"`{row.flag}`" for row in group if row not in command_rows]
+    if not lacking:
+        yield f"*{title}*"
+    elif len(lacking) + len(title.split()) < len(present):
+        yield f"*{title}* except {', '.join(lacking)}"
+    elif present:
+        yield ", ".join(present)
 
 
 def _format_table(rows: list[_Row]) -> str:
@@ -183,6 +203,9 @@ def _describe(heading: str, name: str, target: Any) -> Iterator[str]:
         title, _, body = paragraph.partition(":\n")
         if re.fullmatch("Args|Attributes|Returns|Raises|Yields", title):
             items = [" ".join(item.split()) for item in re.split(r"\n {4}(?=\S+: )", f"\n{body}") if item]
+            items = [item for item in items if not item.startswith("InputError: ")]  # the introduction covers them
+            if not items:
+                continue
             own_items = [item for item in items if not _repeats_option(item)]
             yield f"**{title.replace('Args', 'Arguments')}**"
             yield "\n".join("* " + _escape(re.sub(r"^(\S+): ", r"`\1`: ", item)) for item in own_items)

@@ -142,6 +142,24 @@ def test_shared_options_stand_once() -> None:
             assert len(re.findall(rf"^\| `(?:-\w, )?{flag}[ `,]", shared, flags=re.MULTILINE)) == 1, flag
 
 
+def test_the_reference_tells_which_options_each_command_has(parser) -> None:
+    commands, shared = (ROOT / "docs" / "cli.md").read_text(encoding="utf-8").split("\n## Shared options\n")
+
+    def find_flags(text: str) -> set[str]:
+        return set(re.findall(r"^\| `(?:-\w, )?(-[\w-]+)", text, flags=re.MULTILINE))
+
+    groups = {section.partition("\n")[0]: find_flags(section) for section in shared.split("### ")[1:]}
+    (parsers,) = (action.choices for action in parser._actions if isinstance(action, argparse._SubParsersAction))
+    for section in commands.split("\n## isomer ")[1:]:
+        flags = find_flags(section)
+        for part in section.partition("(#shared-options): ")[2].partition("\n")[0].split("; "):
+            named, title = set(re.findall(r"`([^`]+)`", part)), re.match(r"\*(.+)\*", part)
+            flags |= groups[title[1]] - named if title else named
+        actions = [action for action in parsers[section.split()[0]]._actions if action.help != argparse.SUPPRESS]
+        expected = {action.option_strings[-1] for action in actions if action.option_strings}
+        assert flags == expected - {"--help", "--help-all", "--quiet", "--verbose"}
+
+
 def test_the_page_expects_the_relative_times_of_the_readme() -> None:
     readme = (ROOT / "README.md").read_text(encoding="utf-8")
     rows = re.findall(r"^\| (?:`--quality )?(fast|default|best)\b.* \| ([\d.]+) \| [\d.]+ GB \|$", readme, re.MULTILINE)
