@@ -52,3 +52,11 @@ apply_table: _ReadsTable = _cv2.LUT
 in_range: Callable[..., NDArray[np.uint8]] = _cv2.inRange
 scale_to_uint8: Callable[..., NDArray[np.uint8]] = _cv2.convertScaleAbs
 distance_transform: Callable[..., NDArray[np.float32]] = _cv2.distanceTransform
+
+
+def add_to_uint8(
+    first: NDArray[Any], first_weight: float, second: NDArray[Any], second_weight: float, offset: float
+) -> NDArray[np.uint8]:
+    """Return the weighted sum of two arrays and an offset, rounded and limited to 8 bits in one pass."""
+    total: NDArray[np.uint8] = _cv2.addWeighted(first, first_weight, second, second_weight, offset, dtype=cv2.CV_8U)
+    return total

@@ -14,6 +14,7 @@ from stand_ins.networks import forbid_tracker
 from stand_ins.work import forbid_work
 
 from isomer.masks import iou
+from isomer.media.annotations.rle import decode_rle
 from isomer.objects.corrections import Correction, Stroke
 from isomer.pipeline import add_corrections, open_project, segment_video
 from isomer.storage.project import read_project
@@ -152,6 +153,12 @@ def test_a_patch_lies_over_the_corrections_of_0_7_0_and_leaves_the_rest_of_alpha
     assert (before[2, 18, 16], after[2, 18, 16]) == (0, 255)
     after[2, :30, :30] = before[2, :30, :30]
     np.testing.assert_array_equal(after, before)
+
+
+def test_the_edges_keep_a_mask_that_was_painted_with_0_7_0(tmp_path: Path) -> None:
+    project = copy_project("r8/project/cars.isomer.json", tmp_path)
+    painted = decode_rle(**json.loads(project.read_bytes())["corrections"][-1]["mask"]) > 0
+    assert write_masks(project, end=4)[3][painted].all()
 
 
 def test_format_3_gives_its_masks_after_each_undo(tmp_path: Path) -> None:

@@ -9,9 +9,11 @@ from edges import score
 from stand_ins.limits import set_limits
 from stand_ins.networks import record_graph_inputs, use_graph
 
-from isomer.edges.edge_memory import CarriedTiles, EdgeMemory
-from isomer.edges.edge_pixels import Grid, enlarge
-from isomer.edges.edge_refiner import EdgeRefiner, _place_tiles
+from isomer.edges.edge_memory import CarriedTiles
+from isomer.edges.edge_pixels import enlarge
+from isomer.edges.edge_refiner import EdgeRefiner
+from isomer.edges.grid import Grid
+from isomer.edges.tiles import place_tiles
 from isomer.flow import ANCHOR_INTERVAL
 from isomer.masks import probability_to_uint8
 from isomer.media import Frame, SegmentedFrame
@@ -73,13 +75,6 @@ def test_mask_and_alpha_are_those_of_the_probability_map(threshold: float) -> No
     assert np.array_equal(frame.alpha_values(threshold), plain.alpha_values(threshold))
 
 
-def test_an_outline_that_a_user_drew_stays_unless_a_matte_is_requested() -> None:
-    image, disc = draw_disc(120, 160)
-    drawn = probability_to_uint8(np.roll(disc, 3, axis=1))
-    assert np.array_equal(refine(image, drawn).alpha_values(), drawn)
-    assert np.abs(refine(image, drawn, "matte").alpha - disc).sum() < 0.8 * np.abs(drawn / 255 - disc).sum()
-
-
 @pytest.mark.heavy
 def test_the_tracker_s_outline_is_softer_where_the_network_is_told_of_hair() -> None:
     soft = {0: 0, 255: 0}
@@ -113,17 +108,12 @@ def test_a_drawn_rope_stays_and_leaves_the_outline_beside_it_to_the_network() ->
     assert errors[1] - errors[0] < 0.25 * (errors[2] - errors[0])
 
 
-def test_a_drawn_outline_stays_also_if_its_inside_is_not_quite_certain() -> None:
+@EACH_KIND
+@pytest.mark.parametrize("softness", [1, 2])
+def test_a_hard_or_steep_map_is_aligned_too(softness: int, edges: str) -> None:
     image, disc = draw_disc(120, 160)
-    values = (np.roll(disc, 3, axis=1) > 0.5) * np.uint8(255)
-    values[::2, ::2] = np.minimum(values[::2, ::2], 250)  # as where the tracker is almost sure
-    np.testing.assert_array_equal(refine(image, values).mask(), values > 127)
-
-
-def test_a_steep_and_certain_map_is_aligned_too() -> None:
-    image, disc = draw_disc(120, 160)
-    steep = cv2.blur(probability_to_uint8(np.roll(disc, 3, axis=1)), (2, 2))
-    frame = refine(image, steep)
+    steep = cv2.blur(probability_to_uint8(np.roll(disc, 3, axis=1)), (softness, softness))
+    frame = refine(image, steep, edges)
     assert np.abs(frame.alpha_values() / 255 - disc).sum() < 0.8 * np.abs(steep / 255 - disc).sum()
 
 
@@ -265,12 +255,20 @@ def test_pixels_get_the_detail_of_luma_up_to_the_borders(cell: int, size: tuple[
 
 
 def test_each_point_of_the_outline_lies_well_inside_a_tile() -> None:
-    outline = np.pad(np.random.default_rng(0).random((150, 210)) < 0.002, 8).view(np.uint8)
+    outline = np.pad(np.random.default_rng(0).random((150, 210)) < 0.002, 8)
     is_covered = np.zeros(outline.shape, bool)
-    for window in _place_tiles(outline.copy()):
+    for window in place_tiles(outline):
         assert is_covered[window].shape == (TILE, TILE)
         is_covered[window][8:-8, 8:-8] = True
     assert is_covered[outline > 0].all()
+
+
+def test_a_straight_outline_gets_no_more_tiles_than_its_length_needs() -> None:
+    outline = np.zeros((400, 400), bool)
+    outline[20:356, 55:57] = True  # seven times the 48 cells between the margins of a tile
+    windows = list(place_tiles(outline))
+    assert len(windows) == 7
+    assert list(place_tiles(outline, windows[1:])) == windows[:1]
 
 
 def test_the_measures_of_alpha_have_their_closed_form() -> None:
@@ -309,24 +307,10 @@ def test_only_a_doubtful_patch_in_the_same_picture_is_held_back(trust: int, expe
     old, new = np.zeros((1, TILE, TILE), np.uint8), np.zeros((1, TILE, TILE), np.float32)
     for part in np.s_[0, 10:30, 10:30], np.s_[0, :, 50:53]:  # a patch, and a soft outline
         old[part], new[part] = 0.4 * 255, 0.7
-    slowed = CarriedTiles(old, np.full_like(old, trust)).slow_patches(np.array([0]), new)
+    slowed = new.copy()
+    CarriedTiles(old, np.full_like(old, trust)).slow_patches(slowed)
     assert slowed[0, 20, 20] == pytest.approx(expected, abs=0.01)
     np.testing.assert_array_equal(slowed[..., 40:], new[..., 40:])
-
-
-@pytest.mark.parametrize(("width", "is_tracked", "left"), [(20, True, 0), (4, True, 204), (20, False, 204)])
-def test_only_a_thick_patch_beyond_the_tracker_s_map_fades(width: int, is_tracked: bool, left: int) -> None:
-    inputs = np.random.default_rng(0).integers(0, 256, (TILE, TILE, 4), np.uint8)
-    inputs[..., 3] = 0
-    alpha, memory = np.zeros((TILE, TILE), np.uint8), EdgeMemory(is_tracked)
-    alpha[10:50, 30 : 30 + width] = 204
-    peaks = []
-    for _ in range(4):  # as with a network that repeats the last alpha
-        memory.keep(inputs, alpha / np.float32(255))
-        [alpha] = memory.carry(inputs, [np.s_[0:TILE, 0:TILE]]).alpha
-        peaks.append(alpha.max())
-    assert peaks[0] > 127
-    assert peaks[-1] == left
 
 
 @pytest.mark.parametrize(("is_loose", "hair"), [(True, 255), (True, 0), (False, 255)])

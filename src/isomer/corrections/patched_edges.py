@@ -49,7 +49,9 @@ class PatchedEdges:
         self._results, self._select_maps, self._refiner = results, cache(select_maps), refiner
         has_network = refiner.edges != "map"  # an enlarged map changes only at its patches
         self._numbers = [number for number, step in enumerate(results.steps) if step.has_patches and has_network]
-        self.unpatched_maps = select_maps(len(results.corrections) - len(self._numbers))
+        in_maps = len(results.corrections) - len(self._numbers)  # releases before 0.8.0 made no patches
+        self._painted_in_maps = [each for each in results.corrections[:in_maps] if is_painted(each) and has_network]
+        self.unpatched_maps = select_maps(in_maps)
         self._refiners: dict[tuple[int, int], RefineEdges] = {}  # by a step, and the position that it expects next
 
     def __call__(self, segmented: SegmentedFrame, position: int) -> SegmentedFrame:
@@ -58,9 +60,12 @@ class PatchedEdges:
         corrections = {number: results.corrections[number - 1] for number in self._numbers}
         painted = {number: each for number, each in corrections.items() if each.frame == index and is_painted(each)}
         numbers = sorted(painted.keys() | (corrections.keys() & results.list_patching_steps(position)))
-        if not numbers:
+        painted_in_map = [each for each in self._painted_in_maps if each.frame == index]
+        if not (numbers or painted_in_map):
             return segmented
         alpha, after = segmented.alpha_values(), self.unpatched_maps[position]
+        for correction in painted_in_map:
+            alpha = paint_alpha(alpha, correction, after >= 255 * results.threshold)
         strokes = []
         for number in numbers:
             before, after = after, self._select_maps(number)[position]
@@ -96,7 +101,7 @@ class PatchedEdges:
             return np.maximum(alpha, _enlarge(np.minimum(added, after), alpha.shape))
         refine = self._refiners.pop((number, position), None)
         if refine is None or position % ANCHOR_INTERVAL == 0:
-            refine = self._refiner.start_video(self._results.is_tracked, is_generous=True)
+            refine = self._refiner.start_video(is_generous=True)
         self._refiners[number, position + 1] = refine
         refined = refine(frame, after, self._results.read_hair(position)).alpha_values()
         is_whole = any(target["is_whole"] for target in self._results.steps[number].targets or ())

@@ -5,12 +5,14 @@ size of the frame.
 """
 
 from functools import lru_cache
-from typing import Any, NamedTuple
+from typing import Any
 
 import cv2
 import numpy as np
 from numpy.typing import NDArray
 
+from isomer import opencv
+from isomer.edges.grid import Grid
 from isomer.masks import find_outline
 from isomer.media.images.decoded import DecodedImage, Image
 from isomer.media.images.tiles import max_pool
@@ -20,16 +22,6 @@ from isomer.system.timing import timed
 _HAZE = 0.03  # alpha up to which a pixel is transparent, and 1 minus that from which it is opaque
 _BLOCK = 4  # side in cells of the squares whose pixels are computed if one of them is soft
 _NEIGHBORS = np.ones((3, 3), np.uint8)
-
-
-class Grid(NamedTuple):
-    """The network's result for the cells of a frame, [h, w] each."""
-
-    cell: int  # side of a cell in pixels; the last pixels of the frame that fill none are left out
-    alpha: NDArray[np.float32]  # before it is clipped to [0, 1]
-    slope: NDArray[np.float32]  # of alpha by luma, in `SLOPE_UNIT`
-    is_far: Image  # whether no tile reaches the cell
-    luma: Image  # mean of the cell's pixels
 
 
 @timed("upsample")
@@ -42,7 +34,7 @@ def enlarge(grid: Grid, image: DecodedImage) -> Image:
 
     def pad(values: NDArray[Any]) -> NDArray[Any]:
         bottom, right = down * _BLOCK - rows, across * _BLOCK - columns
-        return cv2.copyMakeBorder(values, 0, bottom, 0, right, cv2.BORDER_REPLICATE)
+        return opencv.make_border(values, 0, bottom, 0, right, cv2.BORDER_REPLICATE)
 
     mask = pad((grid.alpha > 0.5) * np.uint8(255))
     is_soft = pad(cv2.inRange(grid.alpha, (_HAZE,), (1 - _HAZE,))) | find_outline(mask > 0)
@@ -64,7 +56,7 @@ def enlarge(grid: Grid, image: DecodedImage) -> Image:
 def _take_blocks(plane: Image, y: NDArray[np.intp], x: NDArray[np.intp], side: int) -> Image:
     """Return the pixels of blocks, [n, side * side]; the last row and column of the plane continue outside."""
     if missing := -plane.shape[1] % side:  # the usual widths need no copy
-        plane = np.asarray(cv2.copyMakeBorder(plane, 0, 0, 0, missing, cv2.BORDER_REPLICATE), np.uint8)
+        plane = opencv.make_border(plane, 0, 0, 0, missing, cv2.BORDER_REPLICATE)
     rows = np.minimum(side * y[:, None] + np.arange(side), len(plane) - 1)
     pixels: Image = plane.reshape(-1, side).take(rows * (plane.shape[1] // side) + x[:, None], 0)
     return pixels.reshape(len(y), -1)
@@ -73,14 +65,13 @@ def _take_blocks(plane: Image, y: NDArray[np.intp], x: NDArray[np.intp], side: i
 def _to_levels(alpha: NDArray[np.float32], detail: NDArray[np.float32], weight: float) -> Image:
     """Return 255 times the sum of alpha and its weighted detail, without the haze."""
     scale = 255 / (1 - 2 * _HAZE)
-    levels = cv2.addWeighted(alpha, scale, detail, scale * weight, -scale * _HAZE, dtype=cv2.CV_8U)
-    return np.asarray(levels, np.uint8)
+    return opencv.add_to_uint8(alpha, scale, detail, scale * weight, -scale * _HAZE)
 
 
 def _list_cells(blocks: NDArray[np.intp], count: int) -> NDArray[np.intp]:
     """Return the rows, or the columns, of the cells in and around blocks, of a grid that has `count`."""
     cells = _BLOCK * blocks[:, None] + np.arange(-1, _BLOCK + 1)
-    return np.asarray(np.minimum(np.maximum(cells, 0), count - 1), np.intp)  # `clip` takes several times as long
+    return np.minimum(np.maximum(cells, 0), count - 1)  # `clip` takes several times as long
 
 
 @lru_cache

@@ -10,6 +10,7 @@ import cv2
 import numpy as np
 from numpy.typing import NDArray
 
+from isomer import opencv
 from isomer.masks import Mask, find_window, label_mask, touched_regions
 from isomer.media.images.decoded import Image
 from isomer.media.images.tiles import max_pool
@@ -17,6 +18,7 @@ from isomer.media.images.tiles import max_pool
 _TRACE = 16  # value from which on the map has a trace of the object, as it has in loose hair and in motion blur
 _REACH, _HAIR_REACH = 5, 20  # cells beyond that trace at which alpha has to be 0, without hair and in it
 _FADE = 0.7  # last fraction of that distance, in which the limit of alpha falls from 1 to 0
+_FALL = 1 / (_FADE * np.linspace(_REACH, _HAIR_REACH, 256, dtype=np.float32))  # of the limit per cell, by hair
 _VISIBLE = 51  # alpha times 255 from which on a cell connects its neighbors
 _SURE = 230  # value of the map, or of alpha on the map's mask, from which on a cell counts as found
 _THICK = 0.005  # width, of the diagonal, from which on an unsure part counts too: it would be seen to come and go
@@ -25,11 +27,12 @@ _RIM = np.ones((5, 5), np.uint8)  # cells around a speck, whose faint alpha goes
 
 def cut_streaks(alpha: NDArray[np.float32], slope: NDArray[np.float32], rough: Image, hair: Image) -> None:
     """Limit alpha and its slope in a part of a grid by the distance from its map; both maps are times 255."""
-    distance = cv2.distanceTransform((rough < _TRACE).view(np.uint8), cv2.DIST_L2, 3)
-    reach = cv2.LUT(hair, np.linspace(_REACH, _HAIR_REACH, 256, dtype=np.float32))
-    limit = np.clip((1 - distance / reach) / _FADE, 0, 1)
-    np.minimum(alpha, limit, out=alpha, where=limit < 1)
-    slope *= limit
+    distance = opencv.distance_transform((rough < _TRACE).view(np.uint8), cv2.DIST_L2, 3)
+    limit = opencv.multiply(distance, opencv.apply_table(hair, _FALL))
+    np.subtract(1 / _FADE, limit, out=limit)
+    np.maximum(limit, 0, out=limit)
+    np.minimum(alpha, limit, out=alpha)
+    slope *= np.minimum(limit, 1, out=limit)
 
 
 def remove_specks(alpha: Image, values: Image, cell: int) -> None:

@@ -175,7 +175,7 @@ def refine_results(
     start = 0 if positions is None else positions.start
     first = start - start % ANCHOR_INTERVAL  # the edges are those of a run on all frames
     stored = StoredEdges(results, options, maps)
-    refine_edges = stored.wrap(refiner.start_video(results.is_tracked, is_generous=options.hiding is not None), first)
+    refine_edges = stored.wrap(refiner.start_video(is_generous=options.hiding is not None), first)
     shot_starts = {start, *results.cuts}
 
     def refine(frame: Frame, position: int) -> SegmentedFrame:

@@ -227,7 +227,7 @@ class Stream:
         is_tracked = self.tracks and not task.is_live
 
         # A small network estimates alpha in tiles along the outline, unless an earlier run has stored it.
-        refine_edges = self._networks.edges.start_video(is_tracked, is_generous=task.is_for_hiding)
+        refine_edges = self._networks.edges.start_video(is_generous=task.is_for_hiding)
         if stored_edges:
             refine_edges = stored_edges.wrap(refine_edges)
         refined = map(partial(_refine_frame, refine_edges, object_threshold), maps)

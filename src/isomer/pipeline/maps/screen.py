@@ -48,10 +48,8 @@ def key_screen(maps: FrameMaps) -> FrameMaps:
     light = np.clip(colors[..., channel] / (behind[..., channel] + 1), _DARKEST, 1)
     tint = measure_tint(colors.astype(np.float32), channel) / (light * measure_tint(behind, channel) + 1)
     shown, tinted = _ramp(difference, _SAME, _OTHER), _ramp(tint, _OBJECT, SCREEN_TINT)
-    opacity = np.minimum(shown, 1 - tinted)
-    gap = (1 - shown) * tinted  # gray is near a dull screen too, but lacks its tint
-    # An outline from 0 to 255 at once would count as drawn by the user, and get no soft edges.
-    opacity, gap = (np.asarray(cv2.GaussianBlur(strength * key, (3, 3), 0.5), np.float32) for key in (opacity, gap))
+    opacity = strength * np.minimum(shown, 1 - tinted)
+    gap = strength * (1 - shown) * tinted  # gray is near a dull screen too, but lacks its tint
 
     def decide(values: Image) -> Image:
         near = values[window].astype(np.float32)
