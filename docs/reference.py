@@ -15,6 +15,7 @@ from pathlib import Path
 from pkgutil import resolve_name
 from typing import Any, NamedTuple
 
+from isomer import segment_video
 from isomer.cli.main import build_parser
 
 FOLDER = Path(__file__).parent
@@ -87,6 +88,8 @@ main options, and `--help-all` lists all of them.
 _API_INTRODUCTION = """\
 This page lists what is public. Any other name can change in any release.
 [Python](python.md) has examples. Bad input raises `InputError`; `help()` lists the cases of each function."""
+_OPTIONS = "The other arguments are the [options of the commands](cli.md#shared-options), with `_` for `-`."
+_OTHER_ARGUMENTS = "The others are those of [`segment_video`](#isomersegment_video)."
 _EVERYWHERE = {"--help", "--help-all", "--quiet", "--verbose"}
 
 
@@ -199,20 +202,25 @@ def _describe(heading: str, name: str, target: Any) -> Iterator[str]:
     yield heading
     if not (isinstance(target, type) and (issubclass(target, Exception) or getattr(target, "_is_protocol", False))):
         yield f"```text\n{_spell_call(name, inspect.signature(target))}\n```"
+    inherited = [] if target is segment_video else _split_items(inspect.getdoc(segment_video) or "")
     for paragraph in (inspect.getdoc(target) or "").split("\n\n"):
         title, _, body = paragraph.partition(":\n")
         if re.fullmatch("Args|Attributes|Returns|Raises|Yields", title):
-            items = [" ".join(item.split()) for item in re.split(r"\n {4}(?=\S+: )", f"\n{body}") if item]
-            items = [item for item in items if not item.startswith("InputError: ")]  # the introduction covers them
+            items = [item for item in _split_items(body) if not item.startswith("InputError: ")]  # see the introduction
             if not items:
                 continue
-            own_items = [item for item in items if not _repeats_option(item)]
+            own_items = [item for item in items if not _repeats_option(item) and item not in inherited]
             yield f"**{title.replace('Args', 'Arguments')}**"
             yield "\n".join("* " + _escape(re.sub(r"^(\S+): ", r"`\1`: ", item)) for item in own_items)
             if own_items != items:
-                yield "The other arguments are the [options of the commands](cli.md#shared-options), with `_` for `-`."
+                yield _OTHER_ARGUMENTS if inherited else _OPTIONS
         else:
             yield _escape(" ".join(paragraph.split()))
+
+
+def _split_items(text: str) -> list[str]:
+    """Return the items `name: text` of a docstring or of one of its sections, each on one line."""
+    return [" ".join(item.split()) for item in re.split(r"\n {4}(?=\S+: )|\n\n", f"\n{text}") if item]
 
 
 def _repeats_option(item: str) -> bool:

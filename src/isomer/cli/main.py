@@ -236,7 +236,7 @@ def _check_pipes(name: str, arguments: argparse.Namespace) -> bool:
     is_piped = False
     for key, path in vars(arguments).items():
         is_output = key in _OUTPUTS and isinstance(path, Path)
-        if not (path == Path("-") or (is_output and _exists(path))):
+        if not (path == Path("-") or (is_output and path.exists())):
             continue
         from isomer.media.writing.pipe import is_output_pipe, is_standard_output  # slow, and rarely needed
 
@@ -246,21 +246,17 @@ def _check_pipes(name: str, arguments: argparse.Namespace) -> bool:
     return is_piped
 
 
-def _exists(name: str | Path) -> bool:
-    return os.path.exists(Path(name))  # noqa: PTH110 (`Path.exists` raises for a word that is too long for a name)
-
-
 def _find_unquoted(words: Sequence[str]) -> str | None:
     """Return a path with blanks that the shell has split into words, or None."""
-    starts = [index for index, word in enumerate(words) if not _exists(word)]
+    starts = [index for index, word in enumerate(words) if not Path(word).exists()]
     joined = (" ".join(words[start:end]) for start in starts for end in range(start + 2, start + _MAX_NAME_WORDS))
-    return next((text for text in joined if _exists(text)), None)
+    return next((text for text in joined if Path(text).exists()), None)
 
 
 def _find_unquoted_output(words: Sequence[str]) -> str | None:
     """Return the name of a new output with blanks, or None, for a command line with too many arguments."""
     output = [*words[words.index("-o") + 1 :]] if "-o" in words else []
-    rest = [*takewhile(lambda word: not word.startswith("-") and not _exists(word), output[1:])]
+    rest = [*takewhile(lambda word: not word.startswith("-") and not Path(word).exists(), output[1:])]
     return " ".join([output[0], *rest]) if rest else None
 
 
@@ -283,7 +279,7 @@ def _explain_unknown(name: str, unknown: Sequence[str], arguments: argparse.Name
         return f"{word}: one argument too many"
     if image := next((path for path in map(Path, [arguments.input, *unknown]) if _is_image(path)), None):
         return f"{image}: is an image; to put it behind the object: {format_command('--background', image)}"
-    if all(map(_exists, unknown)):
+    if all(Path(name).exists() for name in unknown):
         return f"{word}: one video at a time; for several, isomer batch VIDEO ... -o FOLDER"
     return f"{word}: one argument too many; to name the output: {format_command('-o', word)}"
 

@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, field
 from fractions import Fraction
 from pathlib import Path
-from typing import Any, NamedTuple, Protocol, cast
+from typing import Any, NamedTuple, Protocol, Self, cast
 
 import numpy as np
 from numpy.typing import NDArray
@@ -63,7 +63,7 @@ class Frame:
         """Size of the image as (width, height)."""
         return self.decoded.size
 
-    def replace[AnyFrame: Frame](self: AnyFrame, **changes: object) -> AnyFrame:
+    def replace(self, **changes: object) -> Self:
         """Return the frame with other values; unlike `dataclasses.replace`, this computes no array."""
         values: dict[str, Any] = vars(self) | changes
         return type(self)(**values)
@@ -81,7 +81,7 @@ class Frame:
         load = load_image16 if self.load_image16 else None
         return Frame(self.index, image, self.time, self.name, self.duration, load, input_alpha=alpha)
 
-    def with_edits[AnyFrame: Frame](self: AnyFrame) -> AnyFrame:
+    def with_edits(self) -> Self:
         """Return the frame with plain arrays where a user has edited a lazy one, so that outputs show the edits."""
         lazy = {name: value for name, value in vars(self).items() if isinstance(value, LazyArray)}
         return self.replace(**{name: value.array for name, value in lazy.items() if value.is_edited})

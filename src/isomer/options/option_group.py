@@ -6,7 +6,7 @@
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field, fields
 from numbers import Integral, Real
-from typing import Any
+from typing import Any, Self
 
 from isomer.errors import ArgumentError, suggestion
 from isomer.options.spelling import read_number, spell_words
@@ -162,7 +162,7 @@ class OptionGroup:
             object.__setattr__(self, name, value)  # the class is frozen
 
     @classmethod
-    def from_dict[Group: OptionGroup](cls: type[Group], values: Mapping[str, Any]) -> Group:
+    def from_dict(cls, values: Mapping[str, Any]) -> Self:
         """Create the group from values by name; missing options have their default, and other names are ignored."""
         return cls(**{name: values[name] for name in get_options(cls) if name in values})
 

@@ -5,7 +5,6 @@ A project is two files side by side. `clip.isomer.json` is small and may be edit
 """
 
 import json
-import os
 import re
 import warnings
 from collections import Counter
@@ -176,7 +175,7 @@ def project_beside(video: Path) -> Path:
 
 def has_corrections(path: Path) -> bool:
     """Return whether there is a project file with corrections, even one that is invalid or of a later Isomer."""
-    if not os.path.isfile(path):  # noqa: PTH113 (`Path.is_file` raises an error for a name that is too long)
+    if not path.is_file():
         return False
     with suppress(OSError), path.open("rb") as file:
         text = file.read(_MAX_FILE_BYTES).replace(b"\0", b"")  # an editor may have saved it in UTF-16
@@ -237,7 +236,7 @@ def find_video(path: Path, project: Project) -> Path:
     stated, stem = path.parent / project.video, path.name.removesuffix(SUFFIX)
     if project_beside(stated) != path and (copy := find_namesake(path.parent, stem, project.sample)):
         return copy
-    if os.path.exists(stated):  # noqa: PTH110 (`Path.exists` raises an error for a name that is too long)
+    if stated.exists():
         return stated.parent.resolve() / stated.name if project.video.startswith("../") else stated
     stored_paths = [project.video, *filter(None, [project.absolute_video])]
     return search_video(path.parent, stored_paths, stem, project.sample) or stated

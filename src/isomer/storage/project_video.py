@@ -97,7 +97,7 @@ def _list_candidates(folder: Path, stored_paths: Sequence[str], stem: str) -> It
     # The name of a folder counts: an earlier sample fits the masks of a video as well as its frames.
     for parent in dict.fromkeys([places[0].parent, folder, *(place.parent for place in places)]):
         entries = sorted(_list_folder(parent), key=lambda entry: entry.stem != stem)
-        yield from (entry for entry in entries if entry.name == stem or not os.path.isdir(entry))  # noqa: PTH112
+        yield from (entry for entry in entries if entry.name == stem or not entry.is_dir())
 
 
 def _match_spelling(path: Path) -> Path:

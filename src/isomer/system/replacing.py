@@ -42,8 +42,7 @@ def may_overwrite() -> bool:
 
 def has_content(path: Path) -> bool:
     """Return whether there is a file that is not empty."""
-    # The functions of `os.path` never raise; the writer reports a path that cannot be used.
-    return os.path.isfile(path) and os.path.getsize(path) > 0  # noqa: PTH113, PTH202
+    return path.is_file() and path.stat().st_size > 0
 
 
 def find_recorded_origin(path: Path, *kinds: FileKind) -> Origin:

@@ -26,7 +26,7 @@ _open_pipes: dict[Path, InputPipe] = {}
 
 def is_input_pipe(path: str | Path) -> bool:
     """Return whether a path is standard input or a named pipe."""
-    return Path(path) in _STANDARD_INPUT or (os.path.exists(path) and Path(path).is_fifo())  # noqa: PTH110 (never raises)
+    return Path(path) in _STANDARD_INPUT or Path(path).is_fifo()
 
 
 class InputPipe:

@@ -99,9 +99,8 @@ def split_style(font: str | Path) -> tuple[Path | None, str]:
     """Return the file and the style of `FILE` or `FILE:STYLE`; None if there is no such file."""
     file, _, style = str(font).rpartition(":")
     for path, name in (Path(font), ""), (Path(file), style):
-        with suppress(OSError, ValueError):  # a name may be no valid path
-            if path.is_file():
-                return path, name
+        if path.is_file():
+            return path, name
     return None, ""
 
 

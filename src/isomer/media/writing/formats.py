@@ -323,11 +323,8 @@ def find_existing(paths: Iterable[Path]) -> tuple[Path, ...]:
     def has_images(folder: Path) -> bool:
         return any(file.suffix in (".exr", ".png", ".tiff") for file in folder.glob("*"))
 
-    # The functions of `os.path` never raise; the writer reports a path that cannot be used.
     return tuple(
-        path
-        for path in paths
-        if (os.path.isfile(path) and not is_output_pipe(path)) or (os.path.isdir(path) and has_images(path))  # noqa: PTH112, PTH113
+        path for path in paths if (path.is_file() and not is_output_pipe(path)) or (path.is_dir() and has_images(path))
     )
 
 

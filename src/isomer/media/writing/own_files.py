@@ -180,7 +180,7 @@ def is_earlier_image(path: Path) -> bool:
 
 def find_other_image(folder: Path, suffix: str, names: Collection[str] | None) -> Path | None:
     """Return an image of somebody else that has the name of a frame; without `names`, frames have numbers."""
-    if not os.path.isdir(folder):  # noqa: PTH112
+    if not folder.is_dir():
         return None
     if names is None:
         names = [file.stem for file in folder.glob(f"*{suffix}") if re.fullmatch("[0-9]{5,}", file.stem)]

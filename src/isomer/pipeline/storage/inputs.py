@@ -1,6 +1,5 @@
 """The inputs of a run, each as the files and values of its `isomer.system.fingerprint`."""
 
-import os
 import re
 from contextlib import suppress
 from functools import cache
@@ -50,7 +49,7 @@ def list_layer_files(options: VideoOptions) -> list[Path]:
     """Return the files of the background, of the layer behind the object and of the font; missing ones are left out."""
     is_built_in = re.fullmatch(BUILT_IN_BACKGROUNDS, str(options.background))
     layers = [options.behind] if is_built_in else [options.background, options.behind]
-    files = [file for layer in layers if layer and os.path.exists(layer) for file in list_frame_files(Path(layer))]  # noqa: PTH110
+    files = [file for layer in layers if layer and Path(layer).exists() for file in list_frame_files(Path(layer))]
     if options.title_font:
         with suppress(InputError):  # reported when the title is drawn
             files.append(find_face(options.title_font).path)
