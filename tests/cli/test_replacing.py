@@ -2,6 +2,7 @@
 
 import json
 import shutil
+import sys
 import zipfile
 from collections.abc import Callable
 from pathlib import Path
@@ -149,10 +150,20 @@ def test_a_moved_folder_keeps_its_proofs() -> None:
     assert run(f"{CONVERT} --format coco cvat -o second --invert") == 0
 
 
-@pytest.mark.parametrize("name", ["clip.isomer.json", "clip.isomer.zip", "CLIP.ISOMER.JSON", "b.isomer.zip", "a.json"])
+@pytest.mark.parametrize(
+    "name",
+    [
+        "clip.isomer.json",
+        "clip.isomer.zip",
+        "CLIP.ISOMER.JSON",
+        "b.isomer.zip",
+        pytest.param("a.json", marks=pytest.mark.skipif(sys.platform == "win32", reason="links need rights there")),
+    ],
+)
 def test_no_output_replaces_a_project_or_looks_like_one(name: str, capsys: pytest.CaptureFixture[str]) -> None:
     assert run(f"{CONVERT} -o clip.isomer.json") == 0
-    Path("a.json").symlink_to("clip.isomer.json")
+    if name == "a.json":
+        Path(name).symlink_to("clip.isomer.json")
     before, kind = read_files(), "zip" if name.endswith("zip") else "coco"
     assert run(f"segment clip --format {kind} -o {name} --overwrite") == 2
     assert "is the name of a project" in capsys.readouterr().err
