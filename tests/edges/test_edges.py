@@ -265,7 +265,7 @@ def test_each_point_of_the_outline_lies_well_inside_a_tile() -> None:
 
 def test_a_straight_outline_gets_no_more_tiles_than_its_length_needs() -> None:
     outline = np.zeros((400, 400), bool)
-    outline[20:356, 55:57] = True  # seven times the 48 cells between the margins of a tile
+    outline[8:344, 55:57] = True  # seven times the 48 cells between the margins of a tile
     windows = list(place_tiles(outline))
     assert len(windows) == 7
     assert list(place_tiles(outline, windows[1:])) == windows[:1]

@@ -9,6 +9,7 @@ from numpy.typing import NDArray
 
 from isomer.masks import Mask, Window, locate_window
 from isomer.media.images.decoded import Image
+from isomer.media.images.tiles import max_pool
 from isomer.media.images.yuv import LUMA
 from isomer.runtime.network import NetworkFunction
 from isomer.runtime.networks.edges import INPUT_CHANNELS, SLOPE_UNIT, TILE, TILE_WEIGHTS
@@ -48,28 +49,27 @@ class Tile(NamedTuple):
 
 
 def place_tiles(outline: Mask, covered: Sequence[Window] = ()) -> Iterator[Window]:
-    """Yield few tiles that cover an outline, besides those that exist. The outline keeps `MARGIN` from the borders.
+    """Yield tiles that cover an outline, besides those that exist. The outline keeps `MARGIN` from the borders.
 
-    Each takes the first cell that is left, and as many others as it can. It is centered on them, to show both sides.
+    Each is centered on its part of the outline, to show both sides.
     """
-    outline, (height, width) = outline.copy(), outline.shape
+    height, width = outline.shape
+    remaining = outline.astype(np.uint8)
     for window in covered:
-        _erase_core(outline, window)
-    while outline.flat[first := int(outline.argmax())]:
-        top, column = divmod(first, width)
-        rows, start = outline[top : top + _CORE], max(column - _CORE + 1, 0)
-        counts = rows[:, start : column + _CORE].sum(0)
-        left = start + int(np.convolve(counts, np.ones(_CORE, int), "valid").argmax())
-        x, _, part_width, part_height = cv2.boundingRect(rows[:, left : left + _CORE].view(np.uint8))
-        top = min(max(top + (part_height - TILE) // 2, 0), height - TILE)
-        left = min(max(left + x + (part_width - TILE) // 2, 0), width - TILE)
-        window = slice(top, top + TILE), slice(left, left + TILE)
-        _erase_core(outline, window)
-        yield window
+        _erase_core(remaining, window)
+    corners = MARGIN + _CORE * np.argwhere(max_pool(remaining[MARGIN:, MARGIN:], _CORE))
+    for top, left in corners.tolist():
+        x, y, columns, rows = cv2.boundingRect(remaining[top : top + _CORE, left : left + _CORE])
+        if columns:  # an earlier tile may have covered it
+            y = min(max(top + y + (rows - TILE) // 2, 0), height - TILE)
+            x = min(max(left + x + (columns - TILE) // 2, 0), width - TILE)
+            window = slice(y, y + TILE), slice(x, x + TILE)
+            _erase_core(remaining, window)
+            yield window
 
 
-def _erase_core(outline: Mask, window: Window) -> None:
-    outline[window][MARGIN:-MARGIN, MARGIN:-MARGIN] = False
+def _erase_core(outline: Image, window: Window) -> None:
+    outline[window][MARGIN:-MARGIN, MARGIN:-MARGIN] = 0
 
 
 def run_network(network: NetworkFunction, **inputs: Image) -> NDArray[np.float32]:
