@@ -7,6 +7,8 @@ import cv2
 import numpy as np
 from numpy.typing import NDArray
 
+from isomer import opencv
+
 type Mask = NDArray[np.bool_]
 """Whether each pixel belongs to an object, bool [H, W]."""
 
@@ -38,7 +40,7 @@ def to_probability(logits: Logits) -> Probability:
 
 def probability_to_uint8(probability: Probability) -> NDArray[np.uint8]:
     """Return a probability map times 255, as it is stored."""
-    return np.asarray(cv2.convertScaleAbs(probability, alpha=255), np.uint8)  # rounds, in one pass
+    return opencv.scale_to_uint8(probability, alpha=255)  # rounds, in one pass
 
 
 def probability_from_uint8(values: NDArray[np.uint8]) -> Probability:
@@ -105,7 +107,7 @@ def create_disc(radius: float) -> NDArray[np.uint8]:
 
 def find_outline(mask: Mask) -> NDArray[np.uint8]:
     """Return 1 at the pixels on both sides of a mask's outline, else 0."""
-    return np.asarray(cv2.morphologyEx(mask.view(np.uint8), cv2.MORPH_GRADIENT, np.ones((3, 3), np.uint8)), np.uint8)
+    return opencv.morphology(mask.view(np.uint8), cv2.MORPH_GRADIENT, np.ones((3, 3), np.uint8))
 
 
 def label_mask(mask: Mask, connectivity: int = 8) -> tuple[int, NDArray[np.int32]]:

@@ -30,20 +30,28 @@ class _ReadsTable(Protocol):
 _cv2: Any = cv2
 
 absdiff: _KeepsType = _cv2.absdiff
-blend_linear: _KeepsType = _cv2.blendLinear
+add: _KeepsType = _cv2.add
+add_weighted: _KeepsType = _cv2.addWeighted
 blur: _KeepsType = _cv2.blur
 convert_color: _KeepsType = _cv2.cvtColor
 copy_to: _KeepsType = _cv2.copyTo
 dilate: _KeepsType = _cv2.dilate
+divide: _KeepsType = _cv2.divide
 erode: _KeepsType = _cv2.erode
 extract_channel: _KeepsType = _cv2.extractChannel
 gaussian_blur: _KeepsType = _cv2.GaussianBlur
 make_border: _KeepsType = _cv2.copyMakeBorder
+maximum: _KeepsType = _cv2.max
+minimum: _KeepsType = _cv2.min
 morphology: _KeepsType = _cv2.morphologyEx
 multiply: _KeepsType = _cv2.multiply
+remap: _KeepsType = _cv2.remap
 resize: _KeepsType = _cv2.resize
+subtract: _KeepsType = _cv2.subtract
 transform: _KeepsType = _cv2.transform
+transpose: _KeepsType = _cv2.transpose
 warp_affine: _KeepsType = _cv2.warpAffine
+warp_perspective: _KeepsType = _cv2.warpPerspective
 
 merge: _JoinsPlanes = _cv2.merge
 split: _SplitsPlanes = _cv2.split

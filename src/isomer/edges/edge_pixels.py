@@ -70,8 +70,8 @@ def _to_levels(alpha: NDArray[np.float32], detail: NDArray[np.float32], weight: 
 
 def _list_cells(blocks: NDArray[np.intp], count: int) -> NDArray[np.intp]:
     """Return the rows, or the columns, of the cells in and around blocks, of a grid that has `count`."""
-    cells = _BLOCK * blocks[:, None] + np.arange(-1, _BLOCK + 1)
-    return np.minimum(np.maximum(cells, 0), count - 1)  # `clip` takes several times as long
+    cells: NDArray[np.intp] = np.maximum(_BLOCK * blocks[:, None] + np.arange(-1, _BLOCK + 1), 0)
+    return np.minimum(cells, count - 1)  # `clip` takes several times as long
 
 
 @lru_cache

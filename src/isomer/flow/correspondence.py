@@ -9,6 +9,7 @@ import cv2
 import numpy as np
 from numpy.typing import NDArray
 
+from isomer import opencv
 from isomer.flow import DISFlow, Flow
 from isomer.flow.key_frames import CALM_DISTANCE
 from isomer.flow.warp import resize_map, warp_backward, warp_flow
@@ -63,7 +64,7 @@ class IntermediateFrame(NamedTuple):
 
     def measure_reliability(self) -> NDArray[np.float32]:
         """Return the confidence of the flow to the better key frame, averaged over a few pixels."""
-        return np.asarray(cv2.blur(np.maximum(self.to_before.confidence, self.to_after.confidence), (5, 5)), np.float32)
+        return opencv.blur(np.maximum(self.to_before.confidence, self.to_after.confidence), (5, 5))
 
 
 class IntermediateFrames:
@@ -103,7 +104,7 @@ class IntermediateFrames:
             return list(map(_enlarge, self._links[number]))
         start, stop = max(n for n in self._links if n < number), min(n for n in self._links if n > number)
         weight, pairs = (number - start) / (stop - start), zip(self._links[start], self._links[stop], strict=True)
-        flows = (np.asarray(cv2.addWeighted(a.flow, 1 - weight, b.flow, weight, 0), np.float32) for a, b in pairs)
+        flows = (opencv.add_weighted(a.flow, 1 - weight, b.flow, weight, 0) for a, b in pairs)
         ends = zip(flows, (self._grays[0], self._grays[-1]), strict=True)
         return [_add_confidence(_resize_flow(flow, end.shape), self._grays[number], end) for flow, end in ends]
 
@@ -226,13 +227,13 @@ def extend(link: Correspondence | None, step: Correspondence) -> Correspondence:
 
 def find_changes(link: Correspondence) -> Mask:
     """Return the pixels that the flow cannot explain, with the gaps between them: a face may be as bright as a wall."""
-    changed = cv2.morphologyEx((link.confidence < 0.5).view(np.uint8), cv2.MORPH_CLOSE, _CHANGE_GAP)
-    return np.asarray(cv2.morphologyEx(changed, cv2.MORPH_OPEN, _CHANGE_SPECK) > 0)
+    changed = opencv.morphology((link.confidence < 0.5).view(np.uint8), cv2.MORPH_CLOSE, _CHANGE_GAP)
+    return opencv.morphology(changed, cv2.MORPH_OPEN, _CHANGE_SPECK) > 0
 
 
 def _add_confidence(flow: Flow, image: NDArray[np.uint8], other: NDArray[np.uint8]) -> Correspondence:
-    difference = cv2.blur(cv2.absdiff(image, warp_backward(other, flow)), (3, 3))
-    return Correspondence(flow, cv2.LUT(difference, _CONFIDENCE).astype(np.float32, copy=False), (image, other))
+    difference = opencv.blur(opencv.absdiff(image, warp_backward(other, flow)), (3, 3))
+    return Correspondence(flow, opencv.apply_table(difference, _CONFIDENCE), (image, other))
 
 
 def _reduce(link: Correspondence, reduction: int) -> Correspondence:
@@ -251,8 +252,8 @@ def _enlarge(link: Correspondence) -> Correspondence:
 def _resize_flow(flow: Flow, shape: tuple[int, ...]) -> Flow:
     if flow.shape[:2] == shape:
         return flow
-    scaled = cv2.transform(flow, np.diag(np.divide(shape[::-1], flow.shape[1::-1])))
-    return np.asarray(cv2.resize(scaled, shape[::-1]), np.float32)
+    scaled = opencv.transform(flow, np.diag(np.divide(shape[::-1], flow.shape[1::-1])))
+    return opencv.resize(scaled, shape[::-1])
 
 
 def _join(rest: Correspondence, step: Correspondence) -> Correspondence:

@@ -9,6 +9,7 @@ import cv2
 import numpy as np
 from numpy.typing import NDArray
 
+from isomer import opencv
 from isomer.media import Frame
 from isomer.media.images.decoded import DecodedImage, as_decoded
 from isomer.media.images.yuv import halve
@@ -119,7 +120,7 @@ def _shrink(image: DecodedImage, side: int = 96) -> NDArray[np.uint8]:
 def _create_thumbnail(image: DecodedImage) -> _Thumbnail:
     small = _shrink(image)
     histogram = cv2.calcHist([small], [0, 1, 2], None, [8, 8, 8], [0, 256] * 3)
-    return _Thumbnail(small, np.asarray(cv2.GaussianBlur(histogram.reshape(8, 64), (3, 3), 0), np.float32))
+    return _Thumbnail(small, opencv.gaussian_blur(histogram.astype(np.float32).reshape(8, 64), (3, 3), 0))
 
 
 def _shows_the_same(first: _Thumbnail, second: _Thumbnail) -> bool:

@@ -10,6 +10,7 @@ import cv2
 import numpy as np
 from numpy.typing import NDArray
 
+from isomer import opencv
 from isomer.flow.correspondence import IntermediateFrame
 from isomer.flow.warp import locate_sources, look_up, resize_part
 from isomer.masks import WHOLE, Mask, Probability, Window, find_window
@@ -101,7 +102,7 @@ class Interpolator:
         if trusts_flow:
             is_on_way = is_on_way | np.where(from_before > from_after, *self._is_reliable)
         in_both = np.minimum(from_before, from_after)
-        return np.asarray(cv2.copyTo(self.blend(from_before, from_after), is_on_way, in_both), np.float32)
+        return opencv.copy_to(self.blend(from_before, from_after), is_on_way, in_both)
 
     @cached_property
     def _is_reliable(self) -> list[Mask]:
@@ -111,13 +112,13 @@ class Interpolator:
     def find_middle(self, before: Probability, after: Probability) -> Mask:
         """Return where an object is in this frame if it moves on a straight line."""
         middle = _move_to_middle((_shrink(before[self.window]), _shrink(after[self.window])), self.between.position)
-        return np.asarray(cv2.resize(middle, self._share.shape[::-1], interpolation=cv2.INTER_NEAREST) > 0)
+        return opencv.resize(middle, self._share.shape[::-1], interpolation=cv2.INTER_NEAREST) > 0
 
 
 def _shrink(probability: Probability) -> NDArray[np.uint8]:
     height, width = probability.shape
     size = max(width // _COARSE, 1), max(height // _COARSE, 1)
-    return np.asarray(cv2.resize(probability, size, interpolation=cv2.INTER_AREA) > 0.1).view(np.uint8)
+    return (opencv.resize(probability, size, interpolation=cv2.INTER_AREA) > 0.1).view(np.uint8)
 
 
 def _move_to_middle(masks: Sequence[NDArray[np.uint8]], position: float) -> NDArray[np.uint8]:
@@ -127,5 +128,5 @@ def _move_to_middle(masks: Sequence[NDArray[np.uint8]], position: float) -> NDAr
         first, last = (np.array([values["m10"], values["m01"]]) / values["m00"] for values in moments)
         for mask, fraction in zip(masks, (position, position - 1), strict=True):
             shift = np.column_stack([np.eye(2), fraction * (last - first)])
-            middle |= np.asarray(cv2.warpAffine(mask, shift, mask.shape[::-1]), np.uint8)
+            middle |= opencv.warp_affine(mask, shift, mask.shape[::-1])
     return middle

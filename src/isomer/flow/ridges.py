@@ -6,6 +6,7 @@ import cv2
 import numpy as np
 from numpy.typing import NDArray
 
+from isomer import opencv
 from isomer.masks import Mask
 
 _DISK = cv2.getStructuringElement(cv2.MORPH_ELLIPSE, (5, 5))  # does not fit into a thin line
@@ -17,29 +18,29 @@ _NEWNESS = 1.3  # the same, as a multiple of the contrast of the backdrop's ridg
 
 def _measure_ridges(image: NDArray[np.uint8]) -> NDArray[np.uint8]:
     """Return the contrast of the ridges in an RGB image, in levels."""
-    bright, dark = (cv2.morphologyEx(image, kind, _DISK) for kind in (cv2.MORPH_TOPHAT, cv2.MORPH_BLACKHAT))
-    return np.asarray(_max_channel(cv2.max(bright, dark)), np.uint8)
+    bright, dark = (opencv.morphology(image, kind, _DISK) for kind in (cv2.MORPH_TOPHAT, cv2.MORPH_BLACKHAT))
+    return _max_channel(opencv.maximum(bright, dark))
 
 
 def find_moving_ridges(image: NDArray[np.uint8], backdrops: Sequence[NDArray[np.uint8]], inside: Mask) -> Mask:
     """Return the ridges that three aligned frames lack, given the mask of the objects."""
-    difference = _take_rank([_max_channel(cv2.absdiff(image, other)) for other in backdrops], len(backdrops) - 3)
+    difference = _take_rank([_max_channel(opencv.absdiff(image, other)) for other in backdrops], len(backdrops) - 3)
     limit, ridge = max(_MIN_CONTRAST, _NOISE_FACTOR * np.median(difference[~inside])), _measure_ridges(image)
     # Parallax moves the backdrop's own lines by a pixel.
-    behind = _take_rank([cv2.dilate(_measure_ridges(other), _NEIGHBORS) for other in backdrops], 1)
+    behind = _take_rank([opencv.dilate(_measure_ridges(other), _NEIGHBORS) for other in backdrops], 1)
     return np.asarray((difference > limit) & (ridge > limit) & (ridge > _NEWNESS * behind))
 
 
-def _take_rank(planes: Sequence[cv2.typing.MatLike], rank: int) -> cv2.typing.MatLike:
+def _take_rank(planes: Sequence[NDArray[np.uint8]], rank: int) -> NDArray[np.uint8]:
     """Return `np.sort(planes, 0)[rank]`, which itself takes twenty times as long for a few planes."""
     ordered = list(planes)
     for first in range(rank + 1):
         for other in range(first + 1, len(ordered)):
             pair = ordered[first], ordered[other]
-            ordered[first], ordered[other] = cv2.min(*pair), cv2.max(*pair)
+            ordered[first], ordered[other] = opencv.minimum(*pair), opencv.maximum(*pair)
     return ordered[rank]
 
 
-def _max_channel(image: cv2.typing.MatLike) -> cv2.typing.MatLike:
-    red, green, blue = cv2.split(image)
-    return cv2.max(cv2.max(red, green), blue)
+def _max_channel(image: NDArray[np.uint8]) -> NDArray[np.uint8]:
+    red, green, blue = opencv.split(image)
+    return opencv.maximum(opencv.maximum(red, green), blue)

@@ -7,6 +7,7 @@ import cv2
 import numpy as np
 from numpy.typing import NDArray
 
+from isomer import opencv
 from isomer.flow.frame_window import FrameWindow
 from isomer.flow.ridges import find_moving_ridges
 from isomer.flow.rigid_motion import fit_motion
@@ -92,8 +93,7 @@ def _align_backdrops(
             corner = np.array([[1, 0, window[1].start], [0, 1, window[0].start], [0, 0, 1]])
             matrix, flags = np.linalg.inv(shrink) @ motion @ shrink @ corner, cv2.INTER_LINEAR | cv2.WARP_INVERSE_MAP
             image = frames.frame(other).decoded.resize(mask.shape[::-1])
-            aligned = cv2.warpPerspective(image, matrix, window_size(window), None, flags, cv2.BORDER_REPLICATE)
-            yield np.asarray(aligned, np.uint8)
+            yield opencv.warp_perspective(image, matrix, window_size(window), None, flags, cv2.BORDER_REPLICATE)
 
 
 def _read_along(

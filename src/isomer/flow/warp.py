@@ -1,12 +1,12 @@
 """Warp images and maps along the optical flow."""
 
 from functools import lru_cache
-from typing import Any
 
 import cv2
 import numpy as np
 from numpy.typing import NDArray
 
+from isomer import opencv
 from isomer.flow.estimator import Flow
 from isomer.masks import WHOLE, Window
 
@@ -29,23 +29,21 @@ def locate_sources(flow: Flow, shape: tuple[int, ...], window: Window = WHOLE) -
     height, width = shape
     pixels = pixel_grid(height, width)[window]
     if flow.shape[:2] == shape:
-        return np.asarray(flow[window] + pixels, np.float32)
+        return flow[window] + pixels
     scale = np.diag(np.divide((width, height), flow.shape[1::-1]))
     part, size = _cut_out(flow, shape, window)
-    sources = resize_map(np.asarray(cv2.transform(part, scale), np.float32), *size)
+    sources = resize_map(opencv.transform(part, scale), *size)
     sources += pixels
     return sources
 
 
 def look_up[Image: (NDArray[np.uint8], NDArray[np.float32])](other: Image, coordinates: NDArray[np.float32]) -> Image:
     """Return the values of an image or map at the result of `locate_sources`; its border pixels continue outside."""
-    no_map: Any = None  # OpenCV's stubs do not know that the second map may be None
     if max(*other.shape, *coordinates.shape) > MAX_REMAP_SIDE:
         column, row = (np.rint(axis).astype(np.int32) for axis in cv2.split(coordinates))
-        nearest = other[row.clip(0, other.shape[0] - 1), column.clip(0, other.shape[1] - 1)]
-        return np.asarray(nearest, other.dtype)
-    warped = cv2.remap(other, coordinates, no_map, cv2.INTER_LINEAR, borderMode=cv2.BORDER_REPLICATE)
-    return warped.astype(other.dtype, copy=False)
+        nearest: Image = other[row.clip(0, other.shape[0] - 1), column.clip(0, other.shape[1] - 1)]
+        return nearest
+    return opencv.remap(other, coordinates, None, cv2.INTER_LINEAR, borderMode=cv2.BORDER_REPLICATE)
 
 
 def carry_map(other: NDArray[np.float32], flow: Flow) -> NDArray[np.float32]:
@@ -90,4 +88,4 @@ def _cut_out(
 def pixel_grid(height: int, width: int) -> NDArray[np.float32]:
     """Return the (x, y) coordinates of all pixels, float32 [height, width, 2]."""
     axes = (np.arange(length, dtype=np.float32) for length in (width, height))
-    return np.asarray(cv2.merge(np.meshgrid(*axes)), np.float32)
+    return opencv.merge(np.meshgrid(*axes))

@@ -7,6 +7,7 @@ import cv2
 import numpy as np
 from numpy.typing import NDArray
 
+from isomer import opencv
 from isomer.masks import Probability, probability_from_uint8
 from isomer.media.lazy import LazyArray
 
@@ -35,13 +36,13 @@ class Matte(LazyArray[np.float32]):
     def compute(self) -> Probability:
         """Return the probability map, float32 [H, W]; near the outline, `to_alpha` turns it into `alpha` again."""
         size = self.alpha.shape[::-1]
-        rough = cv2.resize(probability_from_uint8(self.values), size)
+        rough = opencv.resize(probability_from_uint8(self.values), size)
         lowest, highest = np.linspace([0.5 - _MAX_EDGE] * 2, 0.5 + _MAX_EDGE, 256, dtype=np.float32).T
         lowest[0], highest[-1] = 0, 1
         probability = cv2.min(cv2.max(rough, cv2.LUT(self.alpha, lowest)), cv2.LUT(self.alpha, highest))
-        is_far = np.asarray(cv2.resize(self.is_far, size, interpolation=cv2.INTER_NEAREST), np.uint8)
+        is_far = opencv.resize(self.is_far, size, interpolation=cv2.INTER_NEAREST)
         is_far &= (rough >= 0.5) == (self.alpha > 127)
-        return np.asarray(cv2.copyTo(rough, is_far, probability), np.float32)
+        return opencv.copy_to(rough, is_far, probability)
 
 
 @dataclass(eq=False)
@@ -58,5 +59,4 @@ class SoftAlpha(LazyArray[np.float32]):
 def to_alpha(probability: Probability, threshold: float) -> NDArray[np.uint8]:
     """Return alpha times 255 for a probability map: its part around the threshold, made steeper."""
     slope = 127.5 / min(_MAX_EDGE, threshold, 1 - threshold)
-    alpha = cv2.addWeighted(probability, slope, probability, 0, 127.499 - slope * threshold, dtype=cv2.CV_8U)
-    return np.asarray(alpha, np.uint8)
+    return opencv.add_to_uint8(probability, slope, probability, 0, 127.499 - slope * threshold)

@@ -10,6 +10,7 @@ import cv2
 import numpy as np
 from numpy.typing import NDArray
 
+from isomer import opencv
 from isomer.masks import Mask
 from isomer.media.drawing.layers import widen
 from isomer.media.frame import find_runs
@@ -43,7 +44,7 @@ def render_cover(alpha: NDArray[np.uint8], shown: NDArray[np.uint8] | None) -> N
 
 def mark_shown(frame: SegmentedFrame, mask: Mask, threshold: float) -> SegmentedFrame:
     """Return a frame whose cover spares a mask of any size, except on the frame's own objects and right beside them."""
-    shown = np.asarray(cv2.resize(mask * np.uint8(255), frame.size), np.uint8)
+    shown = opencv.resize(mask * np.uint8(255), frame.size)
     margin = max(_MIN_MARGIN, round(min(frame.size) / _SHOWN_MARGIN_FRACTION))
     hidden = widen(frame.alpha_values(threshold) >= _MIN_ALPHA, margin, fade=margin // 2)
     return frame.replace(shown=np.minimum(shown, ~hidden))
@@ -131,7 +132,7 @@ class NeighborCover:
                 needs_check |= bool(is_large and doubt > _MAX_DOUBT and abs(own - position) == 1)
         if needs_check:
             self.frames_to_check.append(frame.index)
-        alphas = [np.asarray(cv2.resize(swept, frame.size), np.uint8), *(shown.alpha for shown in neighbors)]
+        alphas = [opencv.resize(swept, frame.size), *(shown.alpha for shown in neighbors)]
         if own == _REACH:
             self._shown.popleft()
         return frame.replace(alpha=SoftAlpha(reduce(np.maximum, alphas)))
@@ -149,7 +150,7 @@ def describe_check(indices: Sequence[int]) -> str:
 def _find_regions(alpha: NDArray[np.uint8]) -> _FrameObjects:
     scale = min(_GRID_SIDE / min(alpha.shape), 1)
     size = max(round(alpha.shape[1] * scale), 1), max(round(alpha.shape[0] * scale), 1)
-    cells = np.asarray(cv2.resize(alpha, size, interpolation=cv2.INTER_AREA) >= _MIN_ALPHA)
+    cells = opencv.resize(alpha, size, interpolation=cv2.INTER_AREA) >= _MIN_ALPHA
     _, labels, statistics, centers = cv2.connectedComponentsWithStats(cells.view(np.uint8))
     areas = statistics[:, cv2.CC_STAT_AREA]
     largest = 1 + np.argsort(-areas[1:], kind="stable")[:_MAX_REGIONS]
@@ -178,7 +179,7 @@ def _match(region: _Region, earlier: Sequence[_FrameObjects]) -> None:
 
 def _shift(mask: Mask, offset: NDArray[np.float64]) -> Mask:
     matrix = np.column_stack([np.eye(2), np.rint(offset)])
-    return np.asarray(cv2.warpAffine(mask.view(np.uint8), matrix, mask.shape[::-1], flags=cv2.INTER_NEAREST) > 0)
+    return opencv.warp_affine(mask.view(np.uint8), matrix, mask.shape[::-1], flags=cv2.INTER_NEAREST) > 0
 
 
 def _sweep(mask: Mask, offset: NDArray[np.float64]) -> Mask:

@@ -7,6 +7,7 @@ import cv2
 import numpy as np
 from numpy.typing import NDArray
 
+from isomer import opencv
 from isomer.masks import find_window
 from isomer.media.drawing.foreground import Layer, fit_to_planes
 from isomer.media.images.yuv import color_to_yuv
@@ -34,15 +35,15 @@ def blend(back: Layer, front: Layer, alpha: NDArray[np.uint8]) -> list[NDArray[A
             cv2.multiply(cv2.subtract(*pair), weight, scale=1 / 255, dtype=depth)
             for pair in ((front_plane, back_plane), (back_plane, front_plane))
         )
-        result.append(np.asarray(cv2.subtract(cv2.add(back_plane, rise), fall)))
+        result.append(opencv.subtract(opencv.add(back_plane, rise), fall))
     return result
 
 
 def stack(back: AlphaLayer, front: AlphaLayer) -> AlphaLayer:
     """Return one cutout over another."""
-    visible = cv2.multiply(back.alpha, ~front.alpha, scale=1 / 255)
-    alpha = np.asarray(cv2.add(front.alpha, visible), np.uint8)
-    weight = np.asarray(cv2.divide(visible, alpha, scale=255), np.uint8)  # 0 where both are transparent
+    visible = opencv.multiply(back.alpha, ~front.alpha, scale=1 / 255)
+    alpha = opencv.add(front.alpha, visible)
+    weight = opencv.divide(visible, alpha, scale=255)  # 0 where both are transparent
     return AlphaLayer(blend(front.colors, back.colors, weight), alpha)
 
 

@@ -7,6 +7,7 @@ import cv2
 import numpy as np
 from numpy.typing import NDArray
 
+from isomer import opencv
 from isomer.masks import Window
 from isomer.media.images.decoded import halve_window
 from isomer.media.images.files import DAVIS_PALETTE
@@ -44,7 +45,7 @@ def tint_mask(mask: NDArray[np.uint8], color: Iterable[int] = _TINT) -> Iterator
             for start, length in ((top, height), (left, width))
         )
         disc = cv2.getStructuringElement(cv2.MORPH_ELLIPSE, (2 * reach + 1,) * 2)
-        outline = np.asarray(cv2.morphologyEx(mask[rows, columns], cv2.MORPH_GRADIENT, disc), np.uint8)
+        outline = opencv.morphology(mask[rows, columns], cv2.MORPH_GRADIENT, disc)
         yield Tint((rows, columns), mask[rows, columns], outline, np.array(color, np.float64))
 
 
@@ -70,12 +71,12 @@ def draw_planes(image: Planes, tints: Iterable[Tint]) -> Planes:
 
 def _mix(plane: NDArray[np.uint8], weight: float, value: float) -> NDArray[np.uint8]:
     """Return the weighted mean of a plane and one value."""
-    return np.asarray(cv2.convertScaleAbs(plane, alpha=weight, beta=(1 - weight) * value), np.uint8)
+    return opencv.scale_to_uint8(plane, alpha=weight, beta=(1 - weight) * value)
 
 
 def draw_rgb(image: NDArray[np.uint8], tints: Iterable[Tint]) -> NDArray[np.uint8]:
     """Return the overlay of an RGB image."""
-    overlay = np.asarray(cv2.transform(image, _DIM), np.uint8)
+    overlay = opencv.transform(image, _DIM)
     for tint in tints:
         part, target = image[tint.box], overlay[tint.box]
         tinted = np.column_stack([(1 - _TINT_WEIGHT) * np.eye(3), _TINT_WEIGHT * tint.color])

@@ -12,6 +12,7 @@ import cv2
 import numpy as np
 from numpy.typing import NDArray
 
+from isomer import opencv
 from isomer.masks import find_window
 from isomer.media.images.yuv import Coding, halve, to_yuv_matrix
 from isomer.media.screen import find_screen, measure_tint
@@ -72,7 +73,7 @@ def _read_chroma(planes: Sequence[NDArray[Any]]) -> _Values:
     """Return blue and red chroma in levels of 8 bits, 0 for gray, [h, w, 2]."""
     if len(planes) == 1:
         matrix = _TO_CHROMA / _count_levels(planes[0])
-        return np.asarray(cv2.transform(planes[0].astype(np.float32), matrix), np.float32)
+        return opencv.transform(planes[0].astype(np.float32), matrix)
     return np.asarray(np.dstack(planes[1:3]) - np.float32(128), np.float32)
 
 

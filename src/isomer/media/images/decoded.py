@@ -8,6 +8,7 @@ from av import VideoFrame
 from av.video.reformatter import ColorRange
 from numpy.typing import NDArray
 
+from isomer import opencv
 from isomer.masks import Window
 from isomer.media.images.color import RGBConverter, get_color_space, has_16_bits
 from isomer.media.images.resize import downscale
@@ -39,7 +40,7 @@ class DecodedImage(LazyArray[np.uint8]):
         """Return the brightness from 0 to 255 at a size, uint8 [h, w]."""
         luma, (black, white) = self.luma(size), self.luma_range
         scale = 255 / (white - black)
-        return luma if scale == 1 else np.asarray(cv2.addWeighted(luma, scale, luma, 0, -black * scale), np.uint8)
+        return luma if scale == 1 else opencv.add_weighted(luma, scale, luma, 0, -black * scale)
 
     @abstractmethod
     def luma(self, size: Size, window: Window | None = None) -> Image:
@@ -74,7 +75,7 @@ class RGBImage(DecodedImage):
 
     def luma(self, size: Size, window: Window | None = None) -> Image:
         """See `DecodedImage`."""
-        return _fit(np.asarray(cv2.cvtColor(self.planes[0][window or np.s_[:, :]], cv2.COLOR_RGB2GRAY), np.uint8), size)
+        return _fit(opencv.convert_color(self.planes[0][window or np.s_[:, :]], cv2.COLOR_RGB2GRAY), size)
 
     def resize(self, size: Size, window: Window | None = None) -> Image:
         """See `DecodedImage`."""
@@ -82,7 +83,7 @@ class RGBImage(DecodedImage):
 
     def sample(self, size: Size) -> Image:
         """See `DecodedImage`."""
-        return np.asarray(cv2.resize(self.planes[0], size, interpolation=cv2.INTER_NEAREST), np.uint8)
+        return opencv.resize(self.planes[0], size, interpolation=cv2.INTER_NEAREST)
 
     def crop(self, window: Window) -> DecodedImage:
         """See `DecodedImage`."""
@@ -122,7 +123,7 @@ class YUVImage(DecodedImage):
 
     def sample(self, size: Size) -> Image:
         """See `DecodedImage`."""
-        return self._to_rgb([cv2.resize(plane, size, interpolation=cv2.INTER_NEAREST) for plane in self.planes])
+        return self._to_rgb([opencv.resize(plane, size, interpolation=cv2.INTER_NEAREST) for plane in self.planes])
 
     def crop(self, window: Window) -> DecodedImage:
         """See `DecodedImage`."""
@@ -132,8 +133,8 @@ class YUVImage(DecodedImage):
         parts = [np.ascontiguousarray(plane[part]) for plane, part in zip(self.planes, windows, strict=True)]
         return YUVImage(parts, self.coding)
 
-    def _to_rgb(self, planes: list[cv2.typing.MatLike]) -> Image:
-        return np.asarray(cv2.transform(cv2.merge(planes), to_rgb_matrix(self.coding)[:3]), np.uint8)
+    def _to_rgb(self, planes: list[Image]) -> Image:
+        return opencv.transform(opencv.merge(planes), to_rgb_matrix(self.coding)[:3])
 
 
 def as_decoded(image: DecodedImage | Image) -> DecodedImage:

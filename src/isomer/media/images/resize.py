@@ -6,6 +6,8 @@ import cv2
 import numpy as np
 from numpy.typing import NDArray
 
+from isomer import opencv
+
 
 def network_size(width: int, height: int, size: int, stride: int, fewest: int = 1) -> tuple[int, int]:
     """Return the input size (width, height) of a network for a frame: about `size`^2 pixels with the frame's aspect.
@@ -25,13 +27,13 @@ def downscale[Level: (np.uint8, np.uint16, np.float32)](image: NDArray[Level], s
     """
     width, height = size
     if image.shape[0] > 4 * height and image.shape[1] > 4 * width:
-        halved = cv2.resize(image, None, fx=0.5, fy=0.5, interpolation=cv2.INTER_AREA)
-        return downscale(halved.astype(image.dtype, copy=False), size)
+        halved = opencv.resize(image, None, fx=0.5, fy=0.5, interpolation=cv2.INTER_AREA)
+        return downscale(halved, size)
     doublings = max(math.ceil(math.log2(image.shape[0] / height)) - 1, 0)
-    result = cv2.resize(image, (width << doublings, height << doublings))
+    result = opencv.resize(image, (width << doublings, height << doublings))
     for doubling in reversed(range(doublings)):
-        result = cv2.resize(result, (width << doubling, height << doubling), interpolation=cv2.INTER_AREA)
-    return result.astype(image.dtype, copy=False)
+        result = opencv.resize(result, (width << doubling, height << doubling), interpolation=cv2.INTER_AREA)
+    return result
 
 
 def resize_image[Level: (np.uint8, np.uint16, np.float32)](
@@ -39,5 +41,4 @@ def resize_image[Level: (np.uint8, np.uint16, np.float32)](
 ) -> NDArray[Level]:
     """Resize an image [H, W, 3] to (width, height), by area means if it gets smaller, else bilinearly."""
     shrinks = size[0] * size[1] < image.shape[0] * image.shape[1]
-    resized = cv2.resize(image, size, interpolation=cv2.INTER_AREA if shrinks else cv2.INTER_LINEAR)
-    return resized.astype(image.dtype, copy=False)
+    return opencv.resize(image, size, interpolation=cv2.INTER_AREA if shrinks else cv2.INTER_LINEAR)

@@ -12,6 +12,7 @@ import cv2
 import numpy as np
 from numpy.typing import NDArray
 
+from isomer import opencv
 from isomer.masks import Window
 
 _BATCH = 30_000  # pixels of the tiles that are processed at once; OpenCV's `remap` takes no more rows than 32,766
@@ -89,7 +90,7 @@ def max_pool[Value: np.generic](values: NDArray[Value], side: int) -> NDArray[Va
         np.maximum.reduce(values[: count * side].reshape(count, side, values.shape[1]), 1, out=pooled[:count])
         if rest:
             np.maximum.reduce(values[-rest:], 0, out=pooled[-1])
-        values = np.asarray(cv2.transpose(pooled), values.dtype)
+        values = opencv.transpose(pooled)
     return values
 
 

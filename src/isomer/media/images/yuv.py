@@ -9,6 +9,8 @@ from av import VideoFrame
 from av.video.plane import VideoPlane
 from numpy.typing import NDArray
 
+from isomer import opencv
+
 type Planes = list[NDArray[np.uint8]]
 """Luma [H, W], blue and red chroma [H / 2, W / 2] and maybe alpha [H, W]; contiguous, and BT.709 with limited range
 unless a `Coding` comes with them."""
@@ -62,13 +64,13 @@ def to_planes(image: NDArray[np.uint8]) -> Planes:
     height, width = image.shape[:2]
     if image.ndim == 2:
         neutral = np.full((height // 2, width // 2), 128, np.uint8)
-        return [np.asarray(cv2.LUT(image, _GRAY_TO_LUMA), np.uint8), neutral, neutral]
+        return [opencv.apply_table(image, _GRAY_TO_LUMA), neutral, neutral]
     luma, (blue, red) = np.empty((height, width), np.uint8), np.empty((2, height // 2, width // 2), np.uint8)
-    alpha = [np.asarray(cv2.extractChannel(image, 3), np.uint8)] if image.shape[2] == 4 else []
+    alpha = [opencv.extract_channel(image, 3)] if image.shape[2] == 4 else []
     for top in range(0, height, _ROWS):
         rows, half_rows = slice(top, top + _ROWS), slice(top // 2, (top + _ROWS) // 2)
-        rgb = cv2.cvtColor(image[rows], cv2.COLOR_RGBA2RGB) if alpha else image[rows]
-        yuv = cv2.transform(rgb, to_yuv_matrix(Coding())[:3])
+        rgb = opencv.convert_color(image[rows], cv2.COLOR_RGBA2RGB) if alpha else image[rows]
+        yuv = opencv.transform(rgb, to_yuv_matrix(Coding())[:3])
         cv2.extractChannel(yuv, 0, luma[rows])
         _, blue[half_rows], red[half_rows] = cv2.split(halve(yuv))
     return [luma, blue, red, *alpha]
@@ -80,17 +82,17 @@ def recode(planes: Planes, coding: Coding) -> Planes:
         return planes
     luma, *chroma = planes
     matrix = to_yuv_matrix(Coding()) @ to_rgb_matrix(coding)  # gray stays gray, so chroma does not depend on luma
-    blue, red = (cv2.addWeighted(chroma[0], row[1], chroma[1], row[2], row[3]) for row in matrix[1:3])
+    blue, red = (opencv.add_weighted(chroma[0], row[1], chroma[1], row[2], row[3]) for row in matrix[1:3])
     scale, by_blue, by_red, offset = matrix[0]
-    change = cv2.addWeighted(chroma[0], by_blue, chroma[1], by_red, -128 * (by_blue + by_red) + 128)
-    change = cv2.resize(change, luma.shape[::-1], interpolation=cv2.INTER_NEAREST)
-    recoded = cv2.addWeighted(luma, scale, change, 1, offset + 128 * (by_blue + by_red) - 128)
-    return [np.asarray(plane, np.uint8) for plane in (recoded, blue, red)]
+    change = opencv.add_weighted(chroma[0], by_blue, chroma[1], by_red, -128 * (by_blue + by_red) + 128)
+    change = opencv.resize(change, luma.shape[::-1], interpolation=cv2.INTER_NEAREST)
+    recoded = opencv.add_weighted(luma, scale, change, 1, offset + 128 * (by_blue + by_red) - 128)
+    return [recoded, blue, red]
 
 
-def halve(image: cv2.typing.MatLike) -> NDArray[np.uint8]:
+def halve(image: NDArray[np.uint8]) -> NDArray[np.uint8]:
     """Return the means of 2 x 2 pixels of an image with even sides."""
-    return np.asarray(cv2.resize(image, None, fx=0.5, fy=0.5, interpolation=cv2.INTER_AREA), np.uint8)
+    return opencv.resize(image, None, fx=0.5, fy=0.5, interpolation=cv2.INTER_AREA)
 
 
 def to_video_frame(planes: Planes) -> VideoFrame:

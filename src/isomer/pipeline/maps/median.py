@@ -56,4 +56,4 @@ def _filter(frames: Sequence[Frame], own: Image, *others: Image) -> Image:
         moved = look_up(values, locate_sources(flow, own.shape, window))
         carried.append(cv2.blendLinear(moved, own[window], trust, 1 - trust))
     result[window] = np.clip(own[window], np.minimum(*carried), np.maximum(*carried))
-    return np.asarray(result, np.uint8)
+    return result

@@ -40,7 +40,7 @@ def key_screen(maps: FrameMaps) -> FrameMaps:
     colors = np.ascontiguousarray(maps.frame.decoded.resize(size)[window])
     behind = cv2.resize(_spread(coarse, screen), size)[window]
     red, green, blue = cv2.split(cv2.absdiff(colors, cv2.convertScaleAbs(behind)))
-    difference = np.asarray(cv2.max(cv2.max(red, green), blue), np.float32)
+    difference = cv2.max(cv2.max(red, green), blue).astype(np.float32)
     share = coverage(difference < _SAME, ~is_known[window])
     if not (strength := screen.strength * float(_ramp(share, _UNEVEN, _EVEN))):
         return maps

@@ -4,6 +4,7 @@ import cv2
 import numpy as np
 from numpy.typing import NDArray
 
+from isomer import opencv
 from isomer.flow.warp import resize_map
 from isomer.masks import Mask, Probability
 
@@ -25,7 +26,7 @@ def find_page(image: NDArray[np.uint8]) -> Mask | None:
     if counts.max() < _MIN_PAPER * counts.sum():
         return None
     paper = colors[[counts.argmax()]].view(np.uint8)[:3].astype(float)
-    ink = ~np.asarray(cv2.inRange(image, paper - _INK, paper + _INK), np.uint8)
+    ink = ~opencv.in_range(image, paper - _INK, paper + _INK)
     side = 2 * round(_STROKE * min(ink.shape) / 2) + 1
     thick = cv2.morphologyEx(ink, cv2.MORPH_OPEN, np.ones((side, side), np.uint8), borderValue=0)
     pictures = np.zeros_like(ink)

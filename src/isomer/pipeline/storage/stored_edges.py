@@ -123,8 +123,8 @@ def _encode(plane: Image) -> bytes:
     """Return the runs of equal words of a plane. It is own code for speed: a TIFF takes eight times as long to read."""
     words = np.ascontiguousarray(plane).view(_choose_word(plane.shape[1])).ravel()
     ends = np.append(np.flatnonzero(words[1:] != words[:-1]), len(words) - 1)
-    header = [plane.shape[1], len(ends)]
-    return np.concatenate([header, np.diff(ends, prepend=-1)]).astype("<u4").tobytes() + words[ends].tobytes()
+    numbers = np.concatenate([[plane.shape[1], len(ends)], np.diff(ends, prepend=-1)])
+    return b"".join([numbers.astype("<u4").tobytes(), words[ends].tobytes()])
 
 
 def _decode(data: bytes) -> Image:
