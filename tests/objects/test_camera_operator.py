@@ -80,6 +80,19 @@ def test_it_keeps_a_head_on_a_neck_below_a_wing():
     assert left <= 110 - 14
 
 
+def test_it_rests_on_a_round_head_while_wings_beat_above_and_behind_it():
+    def draw(angle):
+        mask = np.zeros((HEIGHT, WIDTH), np.uint8)
+        cv2.ellipse(mask, (180, 100), (40, 18), 0, 0, 360, 1, -1)
+        cv2.line(mask, (105, 90), (150, 100), 1, 8)
+        cv2.circle(mask, (105, 90), 12, 1, -1)
+        tip = round(200 + 60 * np.cos(angle) ** 2), round(100 - 70 * np.sin(angle))
+        return cv2.fillPoly(mask, [np.array([(165, 100), tip, (205, 100)])], 1) > 0
+
+    [left] = set(plan([draw(n / 4) for n in range(100)]))
+    assert 105 - 50 <= left <= 105 - 12
+
+
 def test_it_stays_with_one_of_two_who_do_not_fit():
     masks = [draw_person(100, scale=1.5 + 0.1 * np.sin(n / 15)) | draw_person(200, scale=1.5) for n in range(200)]
     [left] = set(plan(masks))
@@ -96,3 +109,11 @@ def test_it_waits_where_an_object_was_and_shows_the_middle_without_one():
 def test_a_wide_viewport_shows_the_head_with_room_above_it():
     path = plan_path(lambda _: draw_person(160, top=40), {0: 0, 1: 0.04}, WIDTH / HEIGHT, 3, 1)
     assert 25 <= path[0] * (HEIGHT - HEIGHT / 3) <= 38
+
+
+def test_a_wide_viewport_prefers_a_small_head_to_a_thick_body():
+    mask = np.zeros((320, 180), np.uint8)
+    cv2.rectangle(mask, (35, 100), (145, 320), 1, -1)
+    cv2.circle(mask, (90, 80), 22, 1, -1)
+    top = plan_path(lambda _: mask > 0, {0: 0, 1: 0.04}, 180 / 320, 3.2, 1)[0] * 220
+    assert top <= 80 - 22 < 80 + 22 <= top + 100

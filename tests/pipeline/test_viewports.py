@@ -83,6 +83,16 @@ def test_the_viewport_jumps_at_a_cut_and_stays_inside_bars():
     assert find_corners(aspect="9:16") == [(40, 0)] * 6 + [(172, 0)] * 6
 
 
+def test_bars_above_and_below_a_film_are_left_out():
+    boxes = [MovingBox(RED, (40, 60), lambda n: (100 + n, 70))]
+    images = np.stack([frame.image | 64 for frame, _ in render_boxes(boxes, COUNT)])
+    images[:, :32] = images[:, 160:] = 0
+    write_folder(images)
+    parts = read("composites", aspect="9:16", background="original")
+    assert parts.shape == (COUNT, 128, 72, 3)
+    assert parts.min() >= 64
+
+
 def test_a_title_and_a_new_background_are_laid_out_in_the_viewport():
     wallpaper = np.zeros((192, 108, 3), np.uint8)
     wallpaper[:, :4] = wallpaper[:, -4:] = 0, 200, 0

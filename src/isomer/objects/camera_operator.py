@@ -5,12 +5,13 @@ and dynamic programming finds the cheapest path. Lengths are in *cells* of a gri
 """
 
 from collections.abc import Callable, Iterator, Mapping
+from typing import Any
 
 import cv2
 import numpy as np
 from numpy.typing import NDArray
 
-from isomer.masks import Mask, label_mask
+from isomer.masks import Mask
 
 MAX_ACCELERATION = 3.0
 """Limit of the viewport's acceleration, in its own lengths per second squared."""
@@ -20,14 +21,15 @@ _MAX_STEP = 0.25  # seconds between two points of a path
 _SAMPLES = 3  # frames that are rated for each point
 _CELLS = 48  # along the viewport
 _MARGIN = 4  # cells at each end of the viewport, in which a part counts as more and more cut off
-_THICK = 0.4  # thickness from which a part may be a head and not a limb, as a fraction of its region's
-_HEAD_HEIGHT = 0.8  # of what is kept as the head, in radii of the largest circle in its region
-_MIN_AREA = 0.1  # of a region whose head counts, as a fraction of the largest one
-# Costs per second: of a lost head, of a lost body, of an object one length off center, of moving, of an acceleration
-# of one length per second squared. A start costs once.
-_HEAD_COST, _BODY_COST, _CENTER_COST, _MOVING_COST, _ACCELERATION_COST, _START_COST = 300, 100, 1, 1, 2, 2
+_HEAD_SIZES = 0.35, 0.55, 0.85  # the radii that are tried, as fractions of that of the largest circle in the mask
+_DISC = 0.135  # determinant of the Hessian in the center of a disc; a head on its neck has about half of it
+_COVER_LOSS = 0.7  # how quickly a round part loses its weight with each radius of the object above it
+_TOP_WEIGHT, _CORE_WEIGHT, _BODY_WEIGHT = 0.3, 0.14, 0.05  # of the highest and the thickest part, and of all
+_LEAD = 0.6  # weight of the next point's frames; it leaves room ahead of a moving object, where its head is
+# Costs per second: of losing all, of moving, of an acceleration of one length per second squared. A start costs once.
+_LOSS_COST, _MOVING_COST, _ACCELERATION_COST, _START_COST = 1000, 10, 2, 4
 
-type _Profile = NDArray[np.float64]  # a value for each cell, or for each position of the viewport
+_Profile = NDArray[np.float64]  # a value for each cell, or for each position of the viewport
 
 
 def plan_path(
@@ -59,6 +61,7 @@ def plan_path(
         if (mask := read_mask(positions[sample])).any():
             cells = cv2.resize(mask.astype(np.float32), grid, interpolation=cv2.INTER_AREA)
             costs[nearest[sample]] += _rate_positions(cells >= cells.max() / 2, axis) / counts[nearest[sample]]
+    costs[2:-2] += _LEAD * np.diff(costs[2:-1], axis=0)  # the first and the last frames count in full
     costs += 1e-6 * np.linspace(-1, 1, costs.shape[1]) ** 2  # a shot without an object shows the middle
     points = _find_cheapest_path(costs, step) / travel
     # A quadratic B-spline has the acceleration of its points, rests where they do, and stays between them.
@@ -68,50 +71,44 @@ def plan_path(
 
 def _rate_positions(mask: Mask, axis: int) -> _Profile:
     """Return the cost per second of each position of the viewport in one frame."""
-    heads = list(_find_heads(mask, axis))
-    # The power prefers one whole head to two halves.
-    gains = np.sum([weight * _measure_inside(head, axis) ** 4 for head, weight in heads], axis=0)
-    inside = _measure_inside(mask, axis)
-    tolerance = (1 - inside.max()) / 2  # the gestures of somebody who does not fit anyway are no reason to move
-    lost = np.maximum(inside.max() - inside - tolerance, 0)
+    body = _measure_inside(mask / mask.sum(), 0, axis)
+    heads = np.sum([_measure_inside(weights, radius, axis) for weights, radius in _find_heads(mask, axis)], axis=0)
+    if axis == 0:  # a round part far beside the rest is a wheel or a ball
+        heads *= np.minimum(2 * body / body.max(), 1)
+    shown = heads + _BODY_WEIGHT * body
     center = np.average(np.arange(mask.shape[1 - axis]) + 0.5, weights=mask.sum(axis))
-    off_center = (np.arange(len(inside)) - center) / _CELLS + 0.5
-    return np.asarray(_HEAD_COST * (1 - gains / gains.max()) ** 2 + _BODY_COST * lost**2 + _CENTER_COST * off_center**2)
+    off_center = (np.arange(len(body)) - center) / _CELLS + 0.5
+    return np.asarray(_LOSS_COST * (1 - shown / shown.max()) ** 2 + off_center**2)
 
 
-def _find_heads(mask: Mask, axis: int) -> Iterator[tuple[Mask, float]]:
-    """Yield the parts of a mask that may be heads, with their weights: the tops of the thick parts of each region."""
-    for region in _split(mask):
-        radius = cv2.distanceTransform(np.pad(region, 1).view(np.uint8), cv2.DIST_L2, cv2.DIST_MASK_5).max()
-        disc = cv2.getStructuringElement(cv2.MORPH_ELLIPSE, (2 * int(_THICK * radius) + 1,) * 2)
-        thick = cv2.morphologyEx(region.view(np.uint8), cv2.MORPH_OPEN, disc) > 0
-        rows, size = np.indices(mask.shape)[0], np.sqrt(region.sum())
-        middle = np.median(rows[thick])
-        if region[0].sum() > 1.5 * radius > 1.5 * region[-1].sum():  # legs, whose head is above the picture
-            yield thick & (rows >= middle), 0.15 * size
-            continue
-        yield thick, 0.2 * size
-        # A neck may hold a head lower than a wing or a back. A thin top is a raised hand or a small head, which only a
-        # viewport that moves up and down would lose.
-        for part, weight in [*((part, 1.0) for part in _split(thick, 0)), (region, 1.0 if axis else 0.1)]:
-            if (top := rows[part].min()) <= middle:
-                band = part & (rows <= top + _HEAD_HEIGHT * radius)
-                if axis:  # down to the chin: a head is a little higher than it is wide
-                    band |= part & (rows <= top + 1.2 * band.sum(1).max())
-                yield from ((head, weight * size * head.sum() / band.sum()) for head in _split(band))
+def _find_heads(mask: Mask, axis: int) -> Iterator[tuple[NDArray[Any], float]]:
+    """Yield how much each cell looks like the center of a head, with the radius of such heads, for each sign of one.
+
+    A head is thick, high, or round with little above it, unlike a foot. The determinant of the Hessian finds round
+    parts: it is 0 along a limb or a back.
+    """
+    open_at_top = np.pad(mask, ((0, 1), (1, 1))).view(np.uint8)  # where a close-up cuts off a head
+    depth = cv2.distanceTransform(open_at_top, cv2.DIST_L2, cv2.DIST_MASK_5)[:-1, 1:-1]
+    core = (depth / depth.max()) ** 8
+    yield _CORE_WEIGHT * core / core.sum(), depth.max() / 2
+    if not mask[0].any():  # else the highest part may be legs, whose head is above the picture
+        below_top = mask.any(1, keepdims=True).cumsum(0) / depth.max()
+        top = (depth * np.exp(-(1 + axis) * below_top)) ** 4  # a viewport that moves up and down loses it sooner
+        yield _TOP_WEIGHT * top / top.sum(), depth.max() / 2
+    for radius in np.multiply(_HEAD_SIZES, depth.max()):
+        sigma = max(radius / np.sqrt(2), 1)
+        blurred = cv2.GaussianBlur(mask.astype(np.float32), (0, 0), sigma)
+        xx, yy, xy = (cv2.Sobel(blurred, -1, *orders, scale=sigma**2 / 4) for orders in ((2, 0), (0, 2), (1, 1)))
+        roundness = np.clip((xx * yy - xy**2) / _DISC, 0, 0.5) * (xx < 0)  # gaps are round too
+        above = np.maximum(blurred.cumsum(0) / radius - 1, 0)
+        yield (roundness / sigma) ** 2 * np.exp(-_COVER_LOSS * above), radius
 
 
-def _split(mask: Mask, min_fraction: float = _MIN_AREA) -> list[Mask]:
-    """Return the regions of a mask that have at least a fraction of the area of the largest."""
-    _, labels = label_mask(mask)
-    areas = np.bincount(labels[mask])
-    return [labels == label for label in np.flatnonzero(areas > min_fraction * areas.max())]
-
-
-def _measure_inside(mask: Mask, axis: int) -> _Profile:
-    """Return the fraction of a mask that the viewport shows at each of its positions."""
-    weights = np.minimum((np.minimum(np.arange(_CELLS), np.arange(_CELLS)[::-1]) + 0.5) / _MARGIN, 1)
-    return np.asarray(np.convolve(mask.sum(axis), weights, "valid") / mask.sum())
+def _measure_inside(weights: NDArray[Any], radius: float, axis: int) -> _Profile:
+    """Return the sum of the weights that the viewport shows at each position, with room for a radius around each."""
+    centers = np.arange(_CELLS) + 0.5 + axis * radius / 2  # a face lies below the round top of its head
+    to_end = np.minimum(centers, _CELLS - centers).clip(min=0)
+    return np.correlate(weights.sum(axis), np.minimum(to_end / (1.5 * radius + _MARGIN), 1), "valid")
 
 
 def _find_cheapest_path(costs: NDArray[np.float64], step: float) -> NDArray[np.intp]:

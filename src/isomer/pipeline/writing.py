@@ -1,15 +1,14 @@
 """Write the outputs of a video or one frame of them: from its results, or while it is segmented."""
 
 from collections.abc import Callable, Iterable, Sequence
+from dataclasses import replace
 from functools import partial
 from pathlib import Path
 
 from isomer.media import Frame, FrameSource, OutputFormat, RenderOptions
-from isomer.media.drawing.viewport import crop_source
 from isomer.media.reading.pipe import is_input_pipe
 from isomer.media.writing.frames import FrameCount, try_outputs, write_all
 from isomer.media.writing.pipe import is_output_pipe
-from isomer.media.writing.still import write_only
 from isomer.options import VideoOptions
 from isomer.pipeline.hiding.search import add_search
 from isomer.pipeline.outputs import SegmentedFrames, feed_frames, read_results, segment_frames, write_outputs
@@ -17,7 +16,7 @@ from isomer.pipeline.selection import Correct, open_selection
 from isomer.pipeline.still import locate_frame, read_still, select_context
 from isomer.pipeline.stream import Stream
 from isomer.pipeline.titles import fix_title
-from isomer.pipeline.viewports import add_viewports
+from isomer.pipeline.viewports import add_viewports, crop_source
 from isomer.storage import Results
 
 type Outputs = Sequence[tuple[OutputFormat, Path]]
@@ -66,8 +65,8 @@ def write_results(
         if index is None:
             segmented = read(frames, results, options, positions=positions)
         else:
-            outputs = [(write_only(output, index), path) for output, path in outputs]
+            render_options = replace(render_options, only_index=index)
             segmented = read_still(partial(read, frames), source, results, options, index, positions)
         segmented = add_viewports(segmented, source, results, options)
-        count = write_all(outputs, crop_source(source, options.aspect), segmented, render_options, source)
+        count = write_all(outputs, crop_source(source, results, options), segmented, render_options, source)
     return count if index is None else count._replace(total=1)

@@ -85,8 +85,11 @@ def test_the_object_does_not_bleed_into_the_room(background: str, softness: floa
     assert np.array_equal(result[alpha == 1], image[alpha == 1])
 
 
-def test_planes_show_the_same_as_rgb() -> None:
-    frame, options = segment(YUVImage(to_planes(draw_room()), Coding())), choose(background="lens:8")
+@pytest.mark.parametrize(("radius", "scale"), [(8, 1), (1, 1), (2, 4), (4, 4), (8, 4)])
+def test_planes_show_the_same_as_rgb(radius: int, scale: int) -> None:
+    room = np.maximum(draw_room(), draw_lamp()).repeat(scale, 0).repeat(scale, 1)
+    frame = segment(YUVImage(to_planes(room), Coding()), np.zeros(room.shape[:2], np.float32))
+    options = choose(background=f"lens:{radius}")
     expected = to_planes(np.asarray(render_composite(frame, options), np.uint8))
     for plane, other in zip(render_planes(render_composite, frame, options), expected, strict=True):
         assert np.abs(plane.astype(int) - other).mean() < 1.5

@@ -15,7 +15,7 @@ from isomer.errors import ArgumentError, InputError, suggestion
 from isomer.media.detection import is_video
 from isomer.media.drawing.foreground import Layer
 from isomer.media.drawing.layers import AlphaLayer, fill
-from isomer.media.drawing.lens import choose_grid, defocus
+from isomer.media.drawing.lens import GRID_SIDE, defocus
 from isomer.media.drawing.placement import Placement, paste
 from isomer.media.frame import FrameSource, Pixels, pixel_aspect
 from isomer.media.images.color import ColorSpace
@@ -47,6 +47,7 @@ class Canvas(NamedTuple):
     max_pixels: int = MAX_PIXELS  # of an image of the layer
     fps: Fraction = DEFAULT_FPS  # of the video
     folder_fps: Fraction = DEFAULT_FPS  # of a layer that is a folder of images
+    lens: LensBackground | None = None  # through which a background is seen
 
 
 class Background:
@@ -217,15 +218,19 @@ class LensBackground(Background):
 
     def render(self, image: Pixels, time: float, alpha: NDArray[np.uint8]) -> Pixels:
         """See `Background.render`."""
-        grid, radius = self._choose_grid(alpha)
-        small = defocus(downscale(image, grid), radius, alpha, self.color_space)
-        return np.asarray(cv2.resize(small, alpha.shape[::-1]), image.dtype)
+        return defocus(image, alpha, self._find_radius(alpha.shape[::-1]), float(self.aspect), self.color_space)
 
     def render_planes(self, image: Planes, time: float, alpha: NDArray[np.uint8]) -> Planes:
-        """See `Background.render_planes`."""
-        grid, radius = self._choose_grid(alpha)
-        small = defocus(YUVImage(image, Coding()).resize(grid), radius, alpha, self.color_space)
-        return _enlarge_planes(cv2.transform(small, to_yuv_matrix(Coding())[:3]), image)
+        """See `Background.render_planes`. Colors take long, so they get no finer grid for a small radius."""
+        cell, planes = max(1, min(alpha.shape) / GRID_SIDE), list(image)
+        radius = self._find_radius(alpha.shape[::-1]) / cell
+        if radius > 0.7:  # else chroma, with its half resolution, is about as soft already
+            rgb = YUVImage(image, Coding()).resize((round(alpha.shape[1] / cell), round(alpha.shape[0] / cell)))
+            small = defocus(rgb, alpha, radius, float(self.aspect), ColorSpace())
+            planes = _enlarge_planes(cv2.transform(small, to_yuv_matrix(Coding())[:3]), image)
+        if radius < 2:
+            planes[0] = np.asarray(self.render(image[0], time, alpha), np.uint8)
+        return planes
 
     def in_color_space(self, color_space: ColorSpace) -> Background:
         """See `Background.in_color_space`."""
@@ -233,11 +238,10 @@ class LensBackground(Background):
 
     def as_cover(self, thickness: float, size: Size) -> Background:
         """Return the lens of a frame of a size. It hides nothing, but a part of that frame needs its radius."""
-        return replace(self, radius=self.radius or max(1, min(size[0] * float(self.aspect), size[1]) / _LENS_FRACTION))
+        return replace(self, radius=self._find_radius(size))
 
-    def _choose_grid(self, alpha: NDArray[np.uint8]) -> tuple[Size, float]:
-        width, height = alpha.shape[1] * float(self.aspect), alpha.shape[0]
-        return choose_grid(width, height, self.radius or max(1, min(width, height) / _LENS_FRACTION))
+    def _find_radius(self, size: tuple[int, ...]) -> float:
+        return self.radius or max(1, min(size[0] * float(self.aspect), size[1]) / _LENS_FRACTION)
 
 
 def _enlarge_planes(small: cv2.typing.MatLike, image: Planes) -> Planes:
@@ -246,41 +250,22 @@ def _enlarge_planes(small: cv2.typing.MatLike, image: Planes) -> Planes:
     return [np.asarray(cv2.resize(channel, plane.shape[::-1]), np.uint8) for channel, plane in pairs]
 
 
-class DefocusedBackground(Background):
-    """An image or a video, seen through a lens."""
-
-    def __init__(self, sharp: Background, lens: LensBackground) -> None:
-        self.path = sharp.path
-        self._sharp, self._lens = sharp, lens
-        self._picture: Pixels | None = None
-        self._blurred = Background()
-
-    def render(self, image: Pixels, time: float, alpha: NDArray[np.uint8]) -> Pixels | None:
-        """See `Background.render`."""
-        return self._advance(time, alpha).render(image, time, alpha)
-
-    def render_planes(self, image: Planes, time: float, alpha: NDArray[np.uint8]) -> Planes:
-        """See `Background.render_planes`."""
-        return self._advance(time, alpha).render_planes(image, time, alpha)
-
-    def _advance(self, time: float, alpha: NDArray[np.uint8]) -> Background:
-        picture = self._sharp.render(alpha, time, alpha)
-        if picture is not None and picture is not self._picture:  # an image is blurred only once
-            blurred = np.asarray(self._lens.render(picture, time, np.zeros_like(alpha)), np.uint8)
-            self._picture, self._blurred = picture, ImageBackground(blurred, "stretch", Fraction(1))
-        return self._blurred
-
-
 class ImageBackground(Background):
     """An image, RGB or RGBA, whose colors are multiplied by its alpha: its transparent parts are black."""
 
     def __init__(
-        self, image: NDArray[np.uint8], fit: str | Placement, aspect: Fraction, path: Path | None = None
+        self,
+        image: NDArray[np.uint8],
+        fit: str | Placement,
+        aspect: Fraction,
+        path: Path | None = None,
+        lens: LensBackground | None = None,
     ) -> None:
         self.path = path
         self._image = image
         self._fit = fit
         self._aspect = aspect
+        self._lens = lens
         self._fitted = np.empty((0, 0, 3), np.uint8)
         self._planes: Planes = []
         self._cutouts: dict[tuple[tuple[int, ...], bool], AlphaLayer] = {}
@@ -290,6 +275,8 @@ class ImageBackground(Background):
         if self._fitted.shape[:2] != alpha.shape:
             rgb = np.ascontiguousarray(self._image[..., :3])
             self._fitted = fit_image(rgb, (alpha.shape[1], alpha.shape[0]), self._fit, self._aspect)
+            if self._lens:
+                self._fitted = np.asarray(self._lens.render(self._fitted, time, np.zeros_like(alpha)), np.uint8)
         return self._fitted
 
     def render_planes(self, image: Planes, time: float, alpha: NDArray[np.uint8]) -> Planes:
@@ -332,6 +319,7 @@ class VideoBackground(Background):
         self._arguments = source, fit, canvas
         self._fit = fit
         self._aspect = canvas.aspect / pixel_aspect(source)
+        self._lens = canvas.lens
         self._tolerance = _TOLERANCE / float(max(source.fps, canvas.fps))  # in seconds
         self._images = _repeat(source)
         self._end = 0.0  # time at which the present image ends, in seconds
@@ -362,7 +350,7 @@ class VideoBackground(Background):
         while time + self._tolerance >= self._end:
             next_image, self._end = next(self._images)
         if next_image is not None:
-            self._image = ImageBackground(next_image, self._fit, self._aspect)
+            self._image = ImageBackground(next_image, self._fit, self._aspect, lens=self._lens)
         return self._image
 
 
@@ -411,7 +399,8 @@ def _open_file(path: Path, fit: str | Placement, canvas: Canvas) -> ImageBackgro
         return VideoBackground(open_frames(path, max_pixels, fps=canvas.folder_fps), fit, canvas)
     if path.is_file() and is_still_image(path):
         image = read_image(path, max_pixels)
-        return ImageBackground(_premultiply(image, read_alpha(path, image.shape, max_pixels)), fit, aspect, path)
+        alpha = read_alpha(path, image.shape, max_pixels)
+        return ImageBackground(_premultiply(image, alpha), fit, aspect, path, canvas.lens)
     try:
         return VideoBackground(open_frames(path, max_pixels), fit, canvas)
     except InputError as error:

@@ -104,7 +104,9 @@ def _share(opacity: Values) -> Values:
 def _estimate_sides(image: cv2.typing.MatLike, alpha: cv2.typing.MatLike) -> list[Values]:
     """Return smooth colors of the object and of the background in each cell, float32 [h, w, 4]: RGB and 1."""
     colors = cv2.cvtColor(image.astype(np.float32), cv2.COLOR_RGB2RGBA)  # with a channel of ones, which sums weights
-    sides = [_normalize(_spread(_weigh(colors, cv2.LUT(side, _PURITY)))) for side in (alpha, cv2.bitwise_not(alpha))]
+    sides = [
+        _normalize(spread_colors(_weigh(colors, cv2.LUT(side, _PURITY)))) for side in (alpha, cv2.bitwise_not(alpha))
+    ]
     opacity = alpha / np.float32(255)
     error = colors - sides[1] - _weigh(sides[0] - sides[1], opacity)
     for index, weight in enumerate((opacity, 1 - opacity)):
@@ -113,12 +115,12 @@ def _estimate_sides(image: cv2.typing.MatLike, alpha: cv2.typing.MatLike) -> lis
     return sides
 
 
-def _spread(sums: Values) -> Values:
+def spread_colors(sums: Values) -> Values:
     """Add the weighted colors of ever coarser grids to those of a grid, [h, w, 4], which fills cells without weight."""
     height, width = sums.shape[:2]
     if height == width == 1:
         return sums
-    coarser = _spread(np.asarray(cv2.pyrDown(sums), np.float32))
+    coarser = spread_colors(np.asarray(cv2.pyrDown(sums), np.float32))
     return np.asarray(cv2.scaleAdd(cv2.resize(coarser, (width, height)), _COARSER, sums), np.float32)
 
 

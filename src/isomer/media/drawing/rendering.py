@@ -18,7 +18,6 @@ from isomer.media.bars import has_blurred_bars
 from isomer.media.drawing.background import (
     Background,
     Canvas,
-    DefocusedBackground,
     ImageBackground,
     LensBackground,
     OriginalBackground,
@@ -80,6 +79,8 @@ class RenderOptions(MaskAdjustments):
     aspect: Fraction = Fraction(1)
     # rows and columns of the boxes that stay as they are
     untouched: Sequence[Window] = ()
+    # index of the one frame that images show; earlier ones are rendered too, because they set the color of a title
+    only_index: int | None = None
 
     @classmethod
     def from_options(cls, options: VideoOptions, source: Source | None = None) -> RenderOptions:
@@ -96,10 +97,9 @@ class RenderOptions(MaskAdjustments):
         aspect = Fraction(1) if options.is_sticker else pixel_aspect(source)
         canvas = Canvas(aspect, options.max_pixels, fps, parse_fps(str(options.fps or fps)))
         keeps_surroundings = options.has_layer_behind and not is_given(options.background)
-        background = open_background("original" if keeps_surroundings else options.background, options.fit, canvas)
+        defocused = canvas._replace(lens=LensBackground(options.defocus, aspect) if options.defocus else None)
+        background = open_background("original" if keeps_surroundings else options.background, options.fit, defocused)
         blending = Blending(options.blend / 100, background) if options.blend else None
-        if options.defocus:
-            background = DefocusedBackground(background, LensBackground(options.defocus, aspect))
         rim = "white" if options.is_sticker and options.outline is None else options.outline
         outline = None if rim is None else parse_outline(str(rim))
         behind_placement = Placement.from_options(options.behind_place, options.behind_size, "center")

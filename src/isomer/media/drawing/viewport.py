@@ -5,23 +5,10 @@ from dataclasses import replace
 from isomer.masks import intersect_windows, locate_window
 from isomer.media.drawing.rendering import Renderer, RenderOptions, adjust_alpha
 from isomer.media.drawing.untouched import crop_layer
-from isomer.media.frame import Pixels, Presentation, Source, SourceView, get_presentation, pixel_aspect
+from isomer.media.frame import Pixels
 from isomer.media.matte import SoftAlpha
 from isomer.media.segmented_frame import SegmentedFrame
 from isomer.options import MaskAdjustments
-from isomer.options.values import parse_aspect
-
-
-def crop_source(source: Source, aspect: str | float | None) -> Source:
-    """Return the properties of a source whose frames are cropped as little as possible to a ratio on the screen."""
-    if aspect is None:
-        return source
-    (width, height), ratio = source.size, parse_aspect(str(aspect)) / pixel_aspect(source)
-    fitting = (max(2 * round(side / 2), 2) for side in (height * ratio, width / ratio))  # videos need even sides
-    if (size := tuple(map(min, source.size, fitting, strict=True))) == source.size:
-        return source
-    # A part of a 360-degree or stereo video is a flat one.
-    return SourceView(source, size=size, presentation=Presentation(get_presentation(source).field_order))
 
 
 def render_viewport(render: Renderer, has_layers: bool, frame: SegmentedFrame, options: RenderOptions) -> Pixels:

@@ -367,7 +367,7 @@ class OutputWriter:
         """Indices of the frames in which a hidden object may show; None if this output hides none."""
         if self._cover is None:
             return None
-        return [index for index in self._cover.frames_to_check if self._writer.only_index in (None, index)]
+        return [index for index in self._cover.frames_to_check if self._options.only_index in (None, index)]
 
     def flush(self) -> None:
         """Write the frames that wait for later ones; `open_outputs` does so in the end."""
@@ -375,6 +375,8 @@ class OutputWriter:
             self._write(frame)
 
     def _write(self, frame: SegmentedFrame) -> None:
+        if self._options.only_index is not None and frame.index > self._options.only_index:
+            return
         takes_planes = isinstance(self._writer, VideoWriter) and self._writer.takes_planes
         render: Any = partial(render_planes, self._render) if takes_planes else self._render
         self._writer.write(frame, partial(render_viewport, render, self._has_alpha, frame, self._options))

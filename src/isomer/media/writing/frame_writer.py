@@ -23,7 +23,6 @@ class FrameWriter(ABC):
     """
 
     suffixes: tuple[str, ...] = ()  # allowed suffixes of the file, in lower case; empty for a folder
-    only_index: int | None = None  # of the one frame that an image shows; None for all frames
 
     def __init__(self, path: Path, source: Source, transaction: FileTransaction) -> None:
         self.path, self._source, self._transaction = path, source, transaction

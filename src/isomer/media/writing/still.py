@@ -1,6 +1,5 @@
 """One frame of an output, as an image file."""
 
-from collections.abc import Callable
 from contextlib import ExitStack
 from functools import partial
 from typing import Any
@@ -40,30 +39,15 @@ def find_formats(options: VideoOptions) -> dict[str, OutputFormat]:
     return formats
 
 
-def write_only(output: OutputFormat, index: int) -> OutputFormat:
-    """Return a format of `find_formats` that writes the frame with an index."""
-    premultiplied = output.premultiplied and partial(output.premultiplied, index=index)  # type: ignore[call-arg]
-    return output._replace(open_writer=partial(output.open_writer, index=index), premultiplied=premultiplied)  # type: ignore[call-arg]
-
-
 class _StillWriter(FrameWriter):
-    """Writes one frame with square pixels. It renders earlier ones too, because they set the color of a title."""
+    """Writes the last frame that it gets, with square pixels."""
 
-    only_index: int
-
-    def __init__(
-        self, *arguments: Any, kind: str, has_16_bits: bool, index: int = 0, is_premultiplied: bool = False
-    ) -> None:
-        self.only_index, self._kind, self._is_premultiplied = index, kind, is_premultiplied
-        self._has_16_bits = has_16_bits
+    def __init__(self, *arguments: Any, kind: str, has_16_bits: bool, is_premultiplied: bool = False) -> None:
+        self._kind, self._has_16_bits, self._is_premultiplied = kind, has_16_bits, is_premultiplied
         super().__init__(*arguments)
 
     def _open(self, resources: ExitStack) -> None:
         self._file = self._transaction.file(self.path)
-
-    def write(self, frame: Frame, render: Callable[[], Pixels]) -> None:
-        if frame.index <= self.only_index:
-            super().write(frame, render)
 
     def _write_image(self, frame: Frame, image: Pixels) -> None:
         self._image = image
