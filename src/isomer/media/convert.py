@@ -1,18 +1,20 @@
 """Conversion of masks to other formats."""
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from fractions import Fraction
 from pathlib import Path
 from typing import Unpack
 
 from isomer.errors import InputError
+from isomer.flow.cuts import split_into_shots
 from isomer.media.annotations.mask_sequences import ImageMasks
 from isomer.media.annotations.pairing import pair_with_video, trim_to_masks
 from isomer.media.annotations.source import open_masks
 from isomer.media.bars import mark_bars
 from isomer.media.drawing.rendering import RenderOptions
 from isomer.media.reading.source import open_frames
+from isomer.media.segmented_frame import SegmentedFrame
 from isomer.media.writing.format_choice import choose_formats
 from isomer.media.writing.formats import find_existing, find_format, output_paths, warn_unused_options
 from isomer.media.writing.frames import refuse_if_empty, warn_if_empty, write_all
@@ -134,7 +136,7 @@ def convert_masks(
     for path in paths:
         if path.resolve() == Path(masks).resolve():
             raise InputError(f"{path}: is the input itself; choose another output")
-    frames = pair_with_video(opened_masks, opened_video) if opened_video else iter(opened_masks)
+    frames = _mark_cuts(pair_with_video(opened_masks, opened_video)) if opened_video else iter(opened_masks)
     frames = mark_bars(frames) if opened_video and bars and not chosen.hiding else frames
     check_empty = refuse_if_empty if chosen.hiding else warn_if_empty
     frames = check_empty(frames, chosen.threshold, str(opened_masks.path))
@@ -142,6 +144,14 @@ def convert_masks(
     with allow_overwriting(overwrite), record_damage() as damaged:
         count = write_all(zip(outputs, paths, strict=True), source, frames, render_options, opened_video or ())
     return ConversionSummary(paths, count.total, count.to_check, replaced, bool(damaged))
+
+
+def _mark_cuts(frames: Iterable[SegmentedFrame]) -> Iterator[SegmentedFrame]:
+    """Yield frames with `starts_shot`, because each shot has its own grade, place of the object and sticker crop."""
+    previous = None
+    for shot, _, frame in split_into_shots(frames):
+        yield frame.replace(starts_shot=shot != previous)
+        previous = shot
 
 
 def _choose_formats(options: VideoOptions, output: str | Path | None, *, has_video: bool) -> Sequence[str]:

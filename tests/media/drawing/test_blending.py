@@ -10,10 +10,11 @@ from numpy.typing import NDArray
 
 from isomer.errors import ArgumentError
 from isomer.media import Frame, RenderOptions, SegmentedFrame
+from isomer.media.convert import convert_masks
 from isomer.media.drawing.rendering import render_composite, render_composite16, render_planes
 from isomer.media.images.color import ColorSpace, Image16, from_sdr, light_curve, to_sdr
 from isomer.media.images.decoded import YUVImage
-from isomer.media.images.files import write_image
+from isomer.media.images.files import read_image, write_image
 from isomer.media.images.yuv import Coding, to_planes
 from isomer.options import VideoOptions
 
@@ -91,6 +92,18 @@ def test_the_grade_changes_only_at_cuts_and_a_single_frame_gets_the_same() -> No
     assert single.blending
     single.blending.start_shot(frames[3])
     assert np.array_equal(render_composite(frames[4], single), video[4])
+
+
+def test_converted_masks_get_a_grade_for_each_shot(tmp_path: Path) -> None:
+    for name in "clip", "masks":
+        (tmp_path / name).mkdir()
+    for index, frame in enumerate([film()] * 2 + [film(room=0.2)] * 2):
+        write_image(tmp_path / f"clip/{index}.png", frame.image[:, ::-1].copy() if index > 1 else frame.image)
+        write_image(tmp_path / f"masks/{index}.png", frame.alpha_values())
+    out = tmp_path / "out"
+    convert_masks(tmp_path / "masks", out, "composites", video=tmp_path / "clip", background="#909090", blend=100)
+    levels = [read_image(out / f"{index}.png")[CENTER][1] for index in range(4)]
+    assert levels[0] == levels[1] < levels[2] == levels[3]
 
 
 def test_a_fade_from_black_is_not_taken_for_a_dark_room() -> None:
