@@ -41,6 +41,8 @@ def fetch_both(client: TestClient, address: str, kind: str, frame: int, query: s
         ("composites", "background=blur&invert=true"),
         ("cutouts", "background={photo}&defocus=5&blend=80&outline=white:3"),
         ("masks", "grow=3&blend=50"),
+        ("cutouts", "sticker=true&title=HELLO&grow=2"),
+        ("composites", "sticker_side=256&background={photo}&blend=80"),
     ],
 )
 def test_a_frame_is_that_of_the_result(client: TestClient, address: str, photo: str, kind: str, query: str) -> None:
@@ -50,13 +52,10 @@ def test_a_frame_is_that_of_the_result(client: TestClient, address: str, photo: 
 def test_a_sticker_and_its_title_are_those_of_the_result(client: TestClient, address: str) -> None:
     query = "sticker_side=256&title=HELLO&title_color=%23ff00ff&title_size=14&title_place=0.5,0.1&outline=0"
     paused, result = fetch_both(client, address, "cutouts", 1, query)
-    assert paused.shape[:2] == pytest.approx(result.shape[:2], abs=2)
-    widths = [
-        cv2.boundingRect(cv2.inRange(image, (250, 0, 250, 250), (255, 5, 255, 255)))[2] for image in (paused, result)
-    ]
-    assert widths[0] == pytest.approx(widths[1], abs=2)
+    assert np.array_equal(paused, result)
+    width = cv2.boundingRect(cv2.inRange(result, (250, 0, 250, 250), (255, 5, 255, 255)))[2]
     padded_width = client.get(f"{address}/title?{query}").json()["box"][2] * result.shape[1]
-    assert widths[1] < padded_width < 1.2 * widths[1]
+    assert width < padded_width < 1.2 * width
 
 
 @pytest.mark.parametrize(

@@ -1,22 +1,26 @@
 """A sticker: the object, cropped by one steady window per shot, with room for its rim."""
 
 import math
-from collections.abc import Callable, Generator, Iterable, Sequence
+from collections.abc import Generator, Iterable, Sequence
+from copy import deepcopy
 from dataclasses import dataclass, replace
 from fractions import Fraction
 from pathlib import Path
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
+import cv2
 import numpy as np
 from numpy.typing import NDArray
 
 from isomer.errors import ArgumentError
 from isomer.masks import Window, find_window, join_windows, window_box
-from isomer.media.drawing.placement import PixelBox, move_frame
+from isomer.media.drawing.placement import PixelBox, move_frame, paste
 from isomer.media.drawing.rendering import RenderOptions, render_matte
 from isomer.media.frame import Frame, Source, display_size
 from isomer.media.images.decoded import Size
+from isomer.media.matte import Matte, SoftAlpha
 from isomer.media.segmented_frame import SegmentedFrame
+from isomer.media.writing.title_pass import place_title
 from isomer.system.spool import Spool
 
 _RIM_FRACTION = 50  # the default width of the rim is the longer side divided by this
@@ -37,61 +41,85 @@ class _StickerSource:
 class _StickerFrame(NamedTuple):
     """What is kept of a frame until the windows are known."""
 
-    read_alpha: Callable[[], NDArray[np.uint8]]
     time: float
     duration: float
     shot: int  # number of its shot, from 0
+    starts_shot: bool
+
+
+class Sticker:
+    """The crop of a sticker and the place of its title.
+
+    Both follow the maps and not the edges, so one frame can be drawn exactly without the edges of all others.
+
+    Attributes:
+        source: Properties of the sticker.
+        frames: Its frames by index.
+        options: Options to draw these once they are moved.
+
+    Raises:
+        ArgumentError: The rim leaves no room for the object.
+    """
+
+    def __init__(self, segmented: Iterable[SegmentedFrame], source: Source, options: RenderOptions) -> None:
+        with Spool(np.uint8) as masks:
+            self.frames, windows = _find_windows(segmented, replace(options, aligner=deepcopy(options.aligner)), masks)
+            size, self._boxes, options = _fit_windows(windows, source, options)
+            self.source = _StickerSource(source.path, size, source.fps, len(self.frames), bool(options.sticker_side))
+            self.options = options.for_moved_frames()
+            if self.options.title:
+                boxes = [self._boxes[frame.shot] for frame in self.frames.values()]
+                first = len(masks) - len(boxes)  # a messenger's sticker begins with the object
+                place_title(
+                    self.options, size, [None] * len(boxes), lambda n: paste(masks[first + n], boxes[n], size), ()
+                )
+
+    def move(self, image: Frame, alpha: NDArray[np.uint8]) -> SegmentedFrame:
+        """Return a frame of the source, with the alpha of its object, as one of the sticker."""
+        frame = self.frames[image.index]
+        timed = image.replace(time=frame.time, duration=frame.duration, load_image16=None)
+        moved = move_frame(timed, alpha, self._boxes[frame.shot], self.source.size)
+        return moved.replace(starts_shot=frame.starts_shot)
 
 
 def crop_to_sticker(
     segmented: Iterable[SegmentedFrame], source: Source, images: Iterable[Frame], options: RenderOptions
 ) -> tuple[Source, Generator[SegmentedFrame], RenderOptions]:
-    """Read the frames, and return the source, the frames and the render options of their sticker.
+    """Read the frames, and return the source, the frames and the render options of their `Sticker`.
 
     Only the alpha is kept meanwhile, so `images` has to give the frames of the source once more.
-
-    Raises:
-        ArgumentError: The rim leaves no room for the object.
     """
-    alphas = Spool(np.uint8)
-    frames, windows = _find_windows(segmented, options, alphas)
-    size, boxes, options = _fit_windows(windows, source, options)
+    spool, alphas = Spool(np.uint8), {}
+
+    def keep_alpha(frame: SegmentedFrame) -> SegmentedFrame:
+        if options.blending:  # the crop lacks the light of the scene
+            options.blending.follow(frame)
+        alphas[frame.index] = spool.append(render_matte(frame.with_edits(), options))
+        return frame
 
     def read() -> Generator[SegmentedFrame]:
-        last_index, shot = max(frames), None
-        with alphas:
+        last_index = max(sticker.frames)
+        with spool:
             for image in images:
-                if frame := frames.get(image.index):
-                    timed = image.replace(time=frame.time, duration=frame.duration, load_image16=None)
-                    moved = move_frame(timed, frame.read_alpha(), boxes[frame.shot], size)
-                    yield moved.replace(starts_shot=frame.shot != shot)
-                    shot = frame.shot
+                if image.index in sticker.frames:
+                    yield sticker.move(image, alphas[image.index]())
                 if image.index == last_index:
                     return
 
-    sticker = _StickerSource(source.path, size, source.fps, len(frames), options.sticker_side is not None)
-    return sticker, read(), options.for_moved_frames()
+    sticker = Sticker(map(keep_alpha, segmented), source, options)
+    return sticker.source, read(), sticker.options
 
 
-def sketch_sticker(
-    sketches: Iterable[SegmentedFrame], scale: float, source: Source, options: RenderOptions
-) -> tuple[Size, dict[int, PixelBox], RenderOptions]:
-    """Estimate a sticker from frames that are smaller by a factor, which takes far less time than their edges.
-
-    Returns:
-        Its size, the box of each of its frames by index, and the options to draw these once they are moved.
-    """
-    lengths: dict[str, Any] = {name: round(scale * getattr(options, name)) for name in ("grow", "shrink")}
-    small = replace(options, **lengths, min_area=round(scale**2 * options.min_area), feather=0, blending=None)
-    with Spool(np.uint8) as alphas:
-        frames, windows = _find_windows(sketches, small, alphas)
-    enlarged = [window and PixelBox(*(round(side / scale) for side in window)) for window in windows]
-    size, boxes, options = _fit_windows(enlarged, source, options)
-    return size, {index: boxes[frame.shot] for index, frame in frames.items()}, options.for_moved_frames()
+def _render_rough_matte(frame: SegmentedFrame, options: RenderOptions) -> NDArray[np.uint8]:
+    """Return the matte of a frame as it is before its edges are refined."""
+    if isinstance(matte := vars(frame)["probability"], Matte):
+        alpha = SoftAlpha((cv2.resize(matte.values, frame.size) >= 255 * options.threshold) * np.uint8(255))
+        frame = frame.replace(probability=alpha, alpha=alpha)
+    return render_matte(frame, options)
 
 
 def _find_windows(
-    segmented: Iterable[SegmentedFrame], options: RenderOptions, alphas: Spool[np.uint8]
+    segmented: Iterable[SegmentedFrame], options: RenderOptions, masks: Spool[np.uint8]
 ) -> tuple[dict[int, _StickerFrame], list[PixelBox | None]]:
     """Return the frames of a sticker by index, and the box around the object in each shot that has one.
 
@@ -102,9 +130,7 @@ def _find_windows(
     shots: list[list[Window]] = []  # the windows around the object in the frames of each shot
     max_seconds, end = options.messenger.max_seconds if options.messenger else math.inf, math.inf
     for frame in segmented:
-        if options.blending:  # the crop lacks the light of the scene
-            options.blending.follow(frame)
-        alpha = render_matte(frame.with_edits(), options)
+        alpha = _render_rough_matte(frame.with_edits(), options)
         mask = alpha > 127  # the gap around the rim has room for a soft fringe
         if mask.any() and options.messenger and end == math.inf:
             frames, shots, end = {}, [], frame.time + max_seconds - 1e-6
@@ -112,9 +138,11 @@ def _find_windows(
             index, last = frames.popitem()
             frames[index] = last._replace(duration=math.inf)
             break
-        if frame.starts_shot or not shots:
+        if starts_shot := frame.starts_shot or not shots:
             shots.append([])
-        frames[frame.index] = _StickerFrame(alphas.append(alpha), frame.time, frame.duration, len(shots) - 1)
+        if options.title:
+            masks.append(alpha)
+        frames[frame.index] = _StickerFrame(frame.time, frame.duration, len(shots) - 1, starts_shot)
         if mask.any():
             shots[-1].append(find_window(mask))
     return frames, [PixelBox(*window_box(join_windows(windows))) if windows else None for windows in shots]

@@ -50,12 +50,12 @@ def write_all(
     images: Iterable[Frame],
 ) -> FrameCount:
     """Write frames to all outputs or, after an error, to none; a sticker or a title reads their `images` once more."""
-    outputs, is_cropped = list(outputs), options.is_sticker
+    outputs = list(outputs)
     is_live = is_input_pipe(source.path) and any(is_output_pipe(path) for _, path in outputs)
-    awaits_title = options.title and not options.title.is_placed and (is_cropped or not is_live)
+    awaits_title = options.title and not options.title.is_placed and not (options.is_sticker or is_live)
     with closing(frames):
         frames = report_bars(frames, source.path.name)
-        if is_cropped or awaits_title:
+        if options.is_sticker or awaits_title:
             plan_frames(REFINING, source)
             frames = _count_first_pass(frames)
         _plan_writing(source, len(outputs), options)
@@ -69,7 +69,7 @@ def write_all(
             if awaits_title:
                 waiting = [writer for writer, (output, _) in zip(writers, outputs, strict=True) if output.shows_layers]
                 others = [writer for writer in writers if writer not in waiting]
-                frames = hold_back(frames, None if is_cropped else images, options, others)
+                frames = hold_back(frames, images, options, others)
             count = write_frames(frames, waiting)
     return FrameCount(count, report_frames_to_check(writers, source.path.name))
 

@@ -81,7 +81,7 @@ def _find_step(count: int) -> int:
 
 def hold_back(
     frames: Generator[SegmentedFrame],
-    images: Iterable[Frame] | None,
+    images: Iterable[Frame],
     options: RenderOptions,
     others: Sequence[OutputWriter],
 ) -> Generator[SegmentedFrame]:
@@ -89,13 +89,13 @@ def hold_back(
 
     Args:
         frames: Frames of the video.
-        images: Their images once more; None to keep them on disk meanwhile.
+        images: Their images once more.
         options: Options with a title.
         others: Outputs without the title, which get the whole frames at once.
     """
     held: dict[int, tuple[Callable[[], NDArray[np.uint8]], dict[str, Any]]] = {}
     sketches: dict[int, NDArray[np.uint8]] = {}
-    kept, cuts, size = [], [], (0, 0)
+    cuts, size = [], (0, 0)
     with Spool(np.uint8) as spool, closing(frames):
         for position, frame in enumerate(frames):
             for writer in others:
@@ -103,14 +103,13 @@ def hold_back(
             frame, size, step = frame.with_edits(), frame.size, _find_step(position + 1)
             fields = {name: getattr(frame, name) for name in ("time", "duration", "name", "starts_shot", "picture")}
             held[frame.index] = spool.append(frame.alpha_values(options.threshold)), fields
-            kept += [(frame.index, spool.append(np.asarray(frame.image, np.uint8)))] if images is None else []
             cuts += [position] * frame.starts_shot
             if position % step == 0:
                 sketches = {sampled: values for sampled, values in sketches.items() if sampled % step == 0}
                 sketches[position] = sketch(_find_map(frame), size)
             del frame  # its memory is free while the next one is computed
         place_title(options, size, [fields["picture"] for _, fields in held.values()], sketches.__getitem__, cuts)
-        for image in (Frame(index, read(), 0.0, "") for index, read in kept) if images is None else images:
+        for image in images:
             if image.index in held:
                 read_alpha, fields = held.pop(image.index)
                 alpha = SoftAlpha(read_alpha())

@@ -194,10 +194,7 @@ def create_result_router(queue: JobQueue) -> APIRouter:
 
     @router.get("/frames/{frame}/{kind}", response_class=Response, responses={200: {"content": {"image/png": {}}}})
     async def paused_frame(job_id: str, frame: int, kind: Kind, values: dict[str, Any] = frame_options) -> Response:
-        """Get one frame of a result as a PNG, without waiting for downloads or storing it.
-
-        A sticker is cropped by the rough masks, so its crop can differ from the result's by a few pixels.
-        """
+        """Get one frame of a result as a PNG, without waiting for downloads or storing it."""
         values = vars(queue.results.choose_options(find(job_id), kind.value, values))
         return Response(await render(job_id, frame, frame_tasks.render_frame, values, True), media_type="image/png")
 

@@ -27,7 +27,7 @@ from isomer.serve.options import Limits
 from isomer.serve.workers.preview import encode_picture, open_preview, preview_size, read_preview_frame, start_rendering
 from isomer.serve.workers.search import open_results
 from isomer.serve.workers.source import open_upload, read_crop
-from isomer.serve.workers.stickers import draw_sticker, place_on_sticker
+from isomer.serve.workers.stickers import draw_sticker, plan_sticker
 from isomer.storage import Results
 from isomer.storage.job import job_results
 
@@ -69,7 +69,9 @@ def arrange_title(folder: Path, limits: Limits, options: VideoOptions) -> dict[s
         if background is not None:
             title.choose_color([background], None, alpha)
     if options.is_sticker:
-        color, (title, sides) = title.color, place_on_sticker(source, results, options)
+        sticker = plan_sticker(source, results, options)
+        assert sticker.options.title
+        color, title, sides = title.color, sticker.options.title, sticker.source.size
         title.color, picture, scale = color, np.s_[0 : sides[1], 0 : sides[0]], np.ones(2)
     size, box, image = title.draw(window_size(picture), (scale[0], scale[1]), title.color)
     png = encode_image(np.asarray(cv2.cvtColor(image, cv2.COLOR_mRGBA2RGBA), np.uint8))
