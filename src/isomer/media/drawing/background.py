@@ -15,7 +15,7 @@ from isomer.errors import ArgumentError, InputError, suggestion
 from isomer.media.detection import is_video
 from isomer.media.drawing.foreground import Layer
 from isomer.media.drawing.layers import AlphaLayer, fill
-from isomer.media.drawing.lens import GRID_SIDE, defocus
+from isomer.media.drawing.lens import GRID_SIDE, MIN_CELLS, defocus
 from isomer.media.drawing.placement import Placement, paste
 from isomer.media.frame import FrameSource, Pixels, pixel_aspect
 from isomer.media.images.color import ColorSpace
@@ -221,16 +221,14 @@ class LensBackground(Background):
         return defocus(image, alpha, self._find_radius(alpha.shape[::-1]), float(self.aspect), self.color_space)
 
     def render_planes(self, image: Planes, time: float, alpha: NDArray[np.uint8]) -> Planes:
-        """See `Background.render_planes`. Colors take long, so they get no finer grid for a small radius."""
-        cell, planes = max(1, min(alpha.shape) / GRID_SIDE), list(image)
-        radius = self._find_radius(alpha.shape[::-1]) / cell
-        if radius > 0.7:  # else chroma, with its half resolution, is about as soft already
-            rgb = YUVImage(image, Coding()).resize((round(alpha.shape[1] / cell), round(alpha.shape[0] / cell)))
-            small = defocus(rgb, alpha, radius, float(self.aspect), ColorSpace())
-            planes = _enlarge_planes(cv2.transform(small, to_yuv_matrix(Coding())[:3]), image)
-        if radius < 2:
-            planes[0] = np.asarray(self.render(image[0], time, alpha), np.uint8)
-        return planes
+        """See `Background.render_planes`."""
+        (height, width), cell = alpha.shape, max(1, min(alpha.shape) / GRID_SIDE)
+        radius = self._find_radius((width, height)) / cell
+        if radius < MIN_CELLS and cell > 1:  # a finer grid takes long, and chroma is soft already
+            return [np.asarray(self.render(image[0], time, alpha), np.uint8), *image[1:]]
+        rgb = YUVImage(image, Coding()).resize((round(width / cell), round(height / cell)))
+        small = defocus(rgb, alpha, radius, float(self.aspect), ColorSpace())
+        return _enlarge_planes(cv2.transform(small, to_yuv_matrix(Coding())[:3]), image)
 
     def in_color_space(self, color_space: ColorSpace) -> Background:
         """See `Background.in_color_space`."""

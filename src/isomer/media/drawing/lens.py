@@ -13,9 +13,12 @@ from isomer.media.images.color import ColorSpace, is_high_range, light_curve
 from isomer.media.images.resize import downscale
 from isomer.media.images.yuv import Coding
 
-_MIN_CELLS, _MAX_CELLS = 2, 12  # radius of the disc on the grid: smaller ones are not round, larger ones take long
 GRID_SIDE = 216
 """Cells along the frame's shorter side, where the limits of the disc leave the choice."""
+MIN_CELLS = 1.2
+"""Radius of the disc on the grid below which the grid gets finer."""
+
+_MAX_CELLS = 12  # the radius above which it gets coarser, because large discs take long
 _HD_SIDE = 1000  # shorter side from which a cell has two pixels at least, because each pixel would take too long
 _CLIPPED, _HIGHLIGHT = 0.8, 3.0  # light from which SDR has flattened highlights, and the light that its white gets
 _ROOM_SIDE = 108  # cells along the shorter side in which the room behind the object is guessed
@@ -34,7 +37,7 @@ def defocus(image: Pixels, alpha: NDArray[np.uint8], radius: float, aspect: floa
     """
     width, height = image.shape[1] * aspect, image.shape[0]
     finest = 2 if min(width, height) >= _HD_SIDE else 1
-    scale = max(finest, min(radius / _MIN_CELLS, min(width, height) / GRID_SIDE), radius / _MAX_CELLS)
+    scale = max(finest, min(radius / MIN_CELLS, min(width, height) / GRID_SIDE), radius / _MAX_CELLS)
     room = _remove_object(downscale(image, (max(1, round(width / scale)), max(1, round(height / scale)))), alpha)
     to_light, from_root = _create_curves(color_space, image.dtype, is_luma=image.ndim == 2)
     light = cv2.LUT(room, to_light) if image.dtype == np.uint8 else to_light.take(room)
