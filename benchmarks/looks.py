@@ -28,6 +28,7 @@ def main() -> None:
         "--blend 60": [*photo, "--blend", "60"],
         "--defocus 12": [*photo, "--defocus", "12"],
         "--background lens": ["--background", "lens"],
+        "--background lens:2": ["--background", "lens:2"],
     }
     os.environ["ISOMER_REUSE"] = "1"
     with tempfile.TemporaryDirectory() as folder:
