@@ -20,8 +20,9 @@ _REACH, _HAIR_REACH = 5, 20  # cells beyond that trace at which alpha has to be 
 _FADE = 0.7  # last fraction of that distance, in which the limit of alpha falls from 1 to 0
 _FALL = 1 / (_FADE * np.linspace(_REACH, _HAIR_REACH, 256, dtype=np.float32))  # of the limit per cell, by hair
 _VISIBLE = 51  # alpha times 255 from which on a cell connects its neighbors
-_SURE = 230  # value of the map, or of alpha on the map's mask, from which on a cell counts as found
-_THICK = 0.005  # width, of the diagonal, from which on an unsure part counts too: it would be seen to come and go
+_SURE = 230  # value of the map from which on a cell counts as found
+_LIKELY = 200  # the same where alpha is sure; the edge network sharpens any contrast, so that alone shows nothing
+_THICK = 0.0075  # width, of the diagonal, from which on an unsure part counts too: it would be seen to come and go
 _RIM = np.ones((5, 5), np.uint8)  # cells around a speck, whose faint alpha goes with it
 
 
@@ -62,5 +63,6 @@ def _find_sure(peaks: Image, values: Image) -> Mask:
     rough = cv2.resize(values, peaks.shape[::-1])
     side = max(round(_THICK * math.hypot(*peaks.shape)), 2)
     thick = cv2.erode(cv2.inRange(peaks, (128,), (255,)), np.ones((side, side), np.uint8), borderValue=0)
-    certainty = np.maximum.reduce([rough, peaks, thick]) * ((rough > 127) & (peaks >= _VISIBLE))
+    confirmed = peaks * (rough >= _LIKELY)
+    certainty = np.maximum.reduce([rough, confirmed, thick]) * ((rough > 127) & (peaks >= _VISIBLE))
     return np.asarray(certainty >= min(_SURE, certainty.max()), bool)
