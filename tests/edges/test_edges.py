@@ -9,7 +9,7 @@ from edges import score
 from stand_ins.limits import set_limits
 from stand_ins.networks import record_graph_inputs, use_graph
 
-from isomer.edges.edge_memory import CarriedTiles
+from isomer.edges.edge_memory import CarriedTiles, EdgeMemory
 from isomer.edges.edge_pixels import enlarge
 from isomer.edges.edge_refiner import EdgeRefiner
 from isomer.edges.grid import Grid
@@ -311,6 +311,21 @@ def test_only_a_doubtful_patch_in_the_same_picture_is_held_back(trust: int, expe
     CarriedTiles(old, np.full_like(old, trust)).slow_patches(slowed)
     assert slowed[0, 20, 20] == pytest.approx(expected, abs=0.01)
     np.testing.assert_array_equal(slowed[..., 40:], new[..., 40:])
+
+
+@pytest.mark.parametrize(("width", "left"), [(20, 0), (4, 204)])
+def test_only_a_thick_patch_beyond_the_map_fades(width: int, left: int) -> None:
+    inputs = np.random.default_rng(0).integers(0, 256, (TILE, TILE, 4), np.uint8)
+    inputs[..., 3] = 0
+    alpha, memory = np.zeros((TILE, TILE), np.uint8), EdgeMemory()
+    alpha[10:50, 30 : 30 + width] = 204
+    peaks = []
+    for _ in range(4):  # as with a network that repeats the last alpha
+        memory.keep(inputs, alpha / np.float32(255))
+        [alpha] = memory.carry(inputs, [np.s_[0:TILE, 0:TILE]]).alpha
+        peaks.append(alpha.max())
+    assert peaks[0] > 127
+    assert peaks[-1] == left
 
 
 @pytest.mark.parametrize(("is_loose", "hair"), [(True, 255), (True, 0), (False, 255)])

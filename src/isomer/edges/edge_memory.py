@@ -23,6 +23,7 @@ _AROUND = np.ones((5, 5), np.uint8)  # cells around a change of the map in which
 _SURE, _PATCH = 64, np.ones((7, 7), np.uint8)  # levels from 0 or 255 up to which a cell is sure; a patch of others
 _AROUND_PATCH = np.ones((9, 9), np.uint8)
 _PATCH_INERTIA = 0.6  # weight of the last alpha in such a patch, where the picture is the same
+_TRAIL_FADE = 64  # levels per frame; a trail that goes at once is seen as a pop
 
 
 class CarriedTiles(NamedTuple):
@@ -76,9 +77,20 @@ class EdgeMemory:
 
         # Where the map has changed, as after a correction, the last alpha shall not hold it back.
         tiles = np.concatenate([inputs[window] for window in windows])
-        is_same = opencv.dilate(opencv.absdiff(opencv.extract_channel(tiles, 3), old_map), _AROUND) <= 128
+        values = opencv.extract_channel(tiles, 3)
+        is_same = opencv.dilate(opencv.absdiff(values, old_map), _AROUND) <= 128
         trust = compute_trust(_to_gray(tiles), old_gray) * is_same
-        return CarriedTiles(alpha.reshape(-1, TILE, TILE), trust.reshape(-1, TILE, TILE))
+        return CarriedTiles(_fade_trails(alpha, values).reshape(-1, TILE, TILE), trust.reshape(-1, TILE, TILE))
+
+
+def _fade_trails(alpha: Image, values: Image) -> Image:
+    """Return the last alpha, lowered where a whole patch of it is above the map. Strands of hair are thinner.
+
+    The network would pass such a patch on from frame to frame, as a trail behind the object.
+    """
+    excess = opencv.subtract(alpha, values)
+    trails = opencv.minimum(opencv.dilate(opencv.erode(excess, _PATCH), _AROUND_PATCH), excess)
+    return opencv.subtract(alpha, np.minimum(trails, _TRAIL_FADE))
 
 
 def _to_levels(alpha: NDArray[np.float32]) -> Image:
