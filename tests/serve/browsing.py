@@ -1,9 +1,12 @@
 """Helpers that start a real browser and operate the page."""
 
 import json
+import os
 import shutil
+import subprocess
 from collections.abc import Iterator
 from contextlib import contextmanager
+from mimetypes import guess_file_type
 from pathlib import Path
 from typing import Any
 
@@ -21,6 +24,9 @@ SCREENS = {"laptop": (1366, 680), "phone": (390, 844)}
 
 GRID = [(x, y) for y in np.linspace(0.02, 0.98, 24).tolist() for x in np.linspace(0.02, 0.98, 32).tolist()]
 """Points at which a picture is compared, as fractions of its sides."""
+
+NOTICE = "document.getElementById('notice').textContent"
+"""Script that reads the last message."""
 
 JOB = "fetch(`v1/jobs/${location.hash.slice(1)}`).then((response) => response.json())"
 """Script that fetches the job of the page."""
@@ -42,6 +48,14 @@ _FLAGS = (
     "WebUIOmniboxPopup,WebUIOmniboxAimPopup,InitialWebUI,PreloadTopChromeWebUI",
 )
 
+_PREFERENCES = {
+    "browser.download.folderList": 2,  # the one that is named
+    "browser.download.alwaysOpenPanel": False,
+    "ui.prefersReducedMotion": 1,
+    "webgl.force-enabled": True,  # also without a graphics card
+    "fission.autostart": False,
+    "dom.ipc.processPrelaunch.enabled": False,
+}
 
 _RECORD_ERRORS = """
     addEventListener("error", ({ error }) => (window.uncaught = error?.stack));
@@ -68,6 +82,35 @@ def open_browser(folder: Path) -> Iterator[Any]:
         yield browser
     finally:
         browser.quit()
+
+
+@contextmanager
+def open_firefox(downloads: Path) -> Iterator[Any]:
+    """Start Firefox with a laptop's screen and a folder for downloads."""
+    firefox, driver = shutil.which("firefox") or shutil.which("firefox-esr"), shutil.which("geckodriver")
+    if not (firefox and driver and shutil.which("Xvfb")):
+        pytest.skip("no Firefox with geckodriver and Xvfb here")
+    options = webdriver.FirefoxOptions()
+    options.binary_location, options.enable_bidi = firefox, True
+    for name, value in (_PREFERENCES | {"browser.download.dir": str(downloads)}).items():
+        options.set_preference(name, value)
+    with _open_display() as display:
+        service = webdriver.FirefoxService(driver, env=os.environ | {"DISPLAY": display, "MOZ_ENABLE_WAYLAND": "0"})
+        with webdriver.Firefox(options, service) as browser:
+            browser.set_window_size(1366, 768)
+            browser.script.pin(f"() => {{ {_RECORD_ERRORS} }}")
+            yield browser
+
+
+@contextmanager
+def _open_display() -> Iterator[str]:
+    """Start a screen in memory, and yield its name. Firefox's own headless mode has no WebGL."""
+    command = ["Xvfb", "-displayfd", "1", "-screen", "0", "1400x900x24", "-nolisten", "tcp"]
+    with subprocess.Popen(command, stdout=subprocess.PIPE, text=True) as server:
+        try:
+            yield f":{server.stdout.readline().strip()}"
+        finally:
+            server.terminate()
 
 
 @contextmanager
@@ -145,6 +188,17 @@ def choose_video(browser: Any, video: Path, purpose: str = "editor") -> None:
 def choose(browser: Any, name: str, value: str) -> None:
     """Choose a purpose, a view, a background, edges or a tool."""
     browser.execute_script(f"document.querySelector('[name={name}][value=\"{value}\"]').click()")
+
+
+def drop_files(browser: Any, *paths: Path) -> None:
+    """Drop files on the page."""
+    script = """
+        const dataTransfer = new DataTransfer();
+        for (const [name, type, bytes] of arguments[0]) {
+          dataTransfer.items.add(new File([Uint8Array.from(bytes)], name, { type }));
+        }
+        document.body.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true }));"""
+    browser.execute_script(script, [(path.name, guess_file_type(path)[0], list(path.read_bytes())) for path in paths])
 
 
 def until_segmented(browser: Any, count: int) -> None:
@@ -258,7 +312,7 @@ def download(browser: Any, folder: Path, format_name: str | None = None, frame_t
     until(browser, "document.getElementById('download-progress').hidden")
     for _ in attempts():
         paths = list(folder.glob("*"))
-        if paths and not any(map(_is_partial, paths)):
+        if paths and not any(map(_is_partial, paths)) and paths[0].stat().st_size:
             break
     return paths[0]
 
@@ -286,7 +340,7 @@ def compare_download(browser: Any, folder: Path, frame: int = 0) -> tuple[Path, 
 
 
 def _is_partial(path: Path) -> bool:
-    return path.name.startswith(".") or path.suffix == ".crdownload"
+    return path.name.startswith(".") or path.suffix in (".crdownload", ".part")
 
 
 def errors(browser: Any) -> list[str]:

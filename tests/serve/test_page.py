@@ -81,7 +81,8 @@ def test_the_demo_leads_from_a_video_to_its_downloads_and_loses_nothing(browser:
         until(browser, "document.getElementById('position').textContent.startsWith('4 /')")
         until_pixel(browser, BACKGROUND, BLACK)  # transparent
         go_to_frame(browser, 4)
-        assert not browser.find_element("id", "download-likely").is_displayed()
+        button = browser.find_element("id", "download-likely")
+        assert (button.is_displayed(), button.is_enabled()) == (False, False)
         workers.release(tmp_path / "jobs")
         until(browser, f"{KEPT} === 'true,true'")
         go_to_frame(browser, 5)

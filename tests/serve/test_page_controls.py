@@ -263,7 +263,7 @@ def test_the_chosen_quality_reaches_the_job(browser: Any, clip: Path, tmp_path: 
         browser.execute_script("document.querySelector('[value=best]').click()")
         choose_video(browser, clip)
         until(browser, is_shown("failure"))
-        assert browser.find_element("id", "reason").text.startswith("quality best")
+        assert browser.find_element("id", "reason").text.startswith("Quality best")
 
 
 def test_the_page_states_the_terms_and_objects_have_names(browser: Any, clip: Path, tmp_path: Path) -> None:
@@ -276,7 +276,7 @@ def test_the_page_states_the_terms_and_objects_have_names(browser: Any, clip: Pa
         choose_video(browser, clip)
         assert until(browser, "document.querySelector('#objects-found button')?.textContent") == "Kite 1"
         assert read_job(browser)["warning"] == "names=True commercial=False"
-        assert until(browser, "document.getElementById('job-warning').innerText") == "names=True commercial=False"
+        assert until(browser, "document.getElementById('job-warning').innerText") == "Names commercial False."
         assert (
             browser.find_element("id", "use").get_attribute("textContent") == "Made with weights that allow paid work."
         )

@@ -1,5 +1,6 @@
 """Corrections on the page: what a click takes, their bars, the small cutouts, and their history."""
 
+import re
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
@@ -8,8 +9,10 @@ import numpy as np
 import pytest
 from browsing import (
     JOB,
+    NOTICE,
     SCREENS,
     choose,
+    choose_video,
     click_picture,
     download,
     errors,
@@ -24,6 +27,7 @@ from browsing import (
     until,
     until_patch,
     until_pixel,
+    until_segmented,
     until_state,
     webdriver,
 )
@@ -34,7 +38,6 @@ from stand_ins import workers
 KEYS = webdriver.Keys
 ORANGE, BLUE, EMPTY = (46 / 192, 60 / 128), (152 / 192, 50 / 128), (0.52, 0.5)  # in frames 0 to 9
 WHITE, BLACK = [255, 255, 255], [0, 0, 0]
-NOTICE = "document.getElementById('notice').textContent"
 BARS = "[...document.querySelectorAll('.bar')].map(({ dataset }) => `${dataset.start}-${dataset.end}`).join()"
 
 
@@ -201,6 +204,8 @@ def test_the_others_return_with_the_correction_that_kept_only_one(
         browser.execute_script(script)
     browser.refresh()
     until_state(browser, "1 correction")
+    if way == "delete":
+        browser.find_element("css selector", ".bar button").click()
     browser.find_element("id", "delete-correction" if way == "delete" else "undo").click()
     until_state(browser)
     for point in ORANGE, BLUE:
@@ -211,14 +216,61 @@ def test_the_others_return_with_the_correction_that_kept_only_one(
     until_pixel(browser, BLUE, WHITE)
 
 
-def test_a_warning_names_the_frame_as_the_player_does(browser: Any, tmp_path: Path) -> None:
+@pytest.mark.parametrize("is_running", [False, True])
+def test_a_correction_that_changes_nothing_leaves_only_its_reason(
+    browser: Any, tmp_path: Path, is_running: bool
+) -> None:
+    with Server(tmp_path / "jobs", workers.held, workers.open_color_session) as server:
+        browser.get(server.address)
+        choose_video(browser, encode_images(tmp_path / "two.mp4", two_squares(6)))
+        until_segmented(browser, 5)
+        if not is_running:
+            workers.release(tmp_path / "jobs")
+            until_state(browser)
+        go_to_frame(browser, 2)
+        choose(browser, "tool", "remove" if is_running else "eraser")
+        click_picture(browser, 0.5, 0.9)
+        if is_running:
+            until(browser, BARS)
+            workers.release(tmp_path / "jobs")
+        assert re.match("Frame 2: the .* changes nothing, because", until(browser, NOTICE))
+        until_state(browser)
+        assert (read_job(browser)["corrections"], browser.execute_script(f"return {BARS}")) == ([], "")
+        assert [browser.find_element("id", name).is_enabled() for name in ("undo", "redo")] == [False, False]
+
+
+@pytest.mark.parametrize("point", [BLUE, (0.92, 0.4)], ids=["on", "beside"])
+def test_a_brush_adds_on_and_beside_a_dropped_object(browser: Any, tmp_path: Path, point: tuple[float, float]) -> None:
     with Server(tmp_path / "jobs", session=workers.open_color_session) as server:
         open_video(browser, server.address, encode_images(tmp_path / "two.mp4", two_squares(3)))
-        press(browser, KEYS.END)
-        until(browser, "document.getElementById('scrub').value === '2'")
-        correct(browser, "eraser", (0.5, 0.9))
-        number = browser.find_element("id", "position").text.split()[0]
-        assert until(browser, NOTICE).startswith(f"frame {number}: the correction changes nothing")
+        choose(browser, "view", "mask")
+        click_picture(browser, *BLUE)
+        until_pixel(browser, BLUE, BLACK)
+        correct(browser, "brush", point)
+        until_pixel(browser, point, WHITE)
+        assert read_pixel(browser, 140 / 192, 28 / 128) == BLACK  # the rest of the dropped one
+
+
+def test_no_correction_is_chosen_after_a_reload(player: Any) -> None:
+    correct(player, "remove", BLUE)
+    assert player.find_element("id", "delete-correction").is_displayed()
+    player.refresh()
+    until_state(player, "1 correction")
+    assert not player.find_element("id", "delete-correction").is_displayed()
+    press(player, KEYS.BACKSPACE, "g")
+    assert player.find_element("id", "all-frames").get_attribute("aria-pressed") == "true"
+    press(player, KEYS.ESCAPE)
+    assert player.find_element("id", "picture").is_displayed()
+    assert len(read_job(player)["corrections"]) == 1
+
+
+def test_many_bars_get_a_scroll_bar_and_stay_as_wide_as_the_timeline(player: Any) -> None:
+    player.execute_script(f"return (async () => {{ {correct_elsewhere(player, BLUE) * 5} }})()")
+    until_state(player, "5 corrections")
+    bars, bar = (player.find_element("css selector", selector) for selector in ("#bars", ".bar"))
+    assert bars.get_property("offsetWidth") - bars.get_property("clientWidth") >= 6
+    timeline = find_rectangle(player, "timeline")
+    assert (bar.rect["x"], bar.rect["width"]) == pytest.approx((timeline["x"], timeline["width"]), abs=1)
 
 
 def correct_elsewhere(browser: Any, point: tuple[float, float]) -> str:

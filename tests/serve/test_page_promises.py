@@ -8,12 +8,14 @@ import numpy as np
 import pytest
 from browsing import (
     JOB,
+    NOTICE,
     SCREENS,
     choose,
     choose_video,
     click_picture,
     compare_download,
     download,
+    drop_files,
     errors,
     find_rectangle,
     go_to_frame,
@@ -82,15 +84,31 @@ def test_no_background_is_not_a_green_one(browser: Any, address: str, video: Pat
     assert gray(image)[120, 5, 3] == 0
 
 
-def test_a_dropped_photograph_becomes_the_background(browser: Any, address: str, video: Path, tmp_path: Path) -> None:
+@pytest.mark.parametrize("moment", ["with the video", "before the start", "in the player"])
+def test_a_dropped_photograph_becomes_the_background(
+    browser: Any, address: str, video: Path, tmp_path: Path, moment: str
+) -> None:
+    fill(*RED).save(photograph := tmp_path / "red.png")
+    if moment == "in the player":
+        open_video(browser, address, video)
+        drop_files(browser, photograph)
+    else:
+        browser.get(address)
+        for files in [[photograph, video]] if moment == "with the video" else [[video], [photograph]]:
+            drop_files(browser, *files)
+        assert browser.find_element("id", "setup-name").text == video.name
+        browser.find_element("id", "begin").click()
+    until_pixel(browser, CORNER, RED, tolerance=3)
+
+
+def test_a_dropped_photograph_leaves_a_sticker_as_it_is(
+    browser: Any, address: str, video: Path, tmp_path: Path
+) -> None:
     fill(*RED).save(tmp_path / "red.png")
-    open_video(browser, address, video)
-    script = """
-        const dataTransfer = new DataTransfer();
-        dataTransfer.items.add(new File([Uint8Array.from(arguments[0])], "red.png", { type: "image/png" }));
-        document.getElementById("picture").dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true }));"""
-    browser.execute_script(script, list((tmp_path / "red.png").read_bytes()))
-    until_pixel(browser, CORNER, RED)
+    open_video(browser, address, video, "sticker")
+    drop_files(browser, tmp_path / "red.png")
+    assert until(browser, NOTICE).startswith("A sticker has no background.")
+    assert download(browser, tmp_path / "downloads").name == "two_telegram.webm"
 
 
 def test_the_server_keeps_the_looks_of_all_tasks(browser: Any, address: str, video: Path) -> None:

@@ -180,7 +180,7 @@ def test_a_missing_letter_is_reported_beside_the_title(browser: Any, address: st
     open_video(browser, address, video, "title")
     set_control(browser, "title", "cat \U0010fffd")  # of private use
     problem = until(browser, "document.getElementById('title-problem').textContent")
-    assert problem.startswith("no installed font has U+10FFFD")
+    assert problem.startswith("No installed font has U+10FFFD")
     assert "your result" not in browser.find_element("id", "tool-help").text
     errors(browser)  # that of the refused request
 

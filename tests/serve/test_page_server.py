@@ -126,7 +126,7 @@ def test_a_refused_upload_shows_the_reason(browser: Any, server: Server, tmp_pat
     browser.get(server.address)
     choose_video(browser, text)
     until(browser, is_shown("failure"))
-    assert "not a video that can be read" in browser.find_element("id", "reason").text
+    assert browser.find_element("id", "reason").text.startswith("Not a video that can be read")
     browser.find_element("css selector", "#failure [data-home]").click()
     until(browser, is_shown("start"))
 

@@ -7,17 +7,20 @@ from typing import Any
 import pytest
 from browsing import (
     choose,
+    choose_video,
     click_picture,
     is_shown,
     open_video,
     set_control,
     until,
     until_pixel,
+    until_segmented,
     until_state,
     webdriver,
 )
 from restarting import Server
 from serving import encode_images, job_folders, two_squares
+from stand_ins import workers
 
 ORANGE, BLUE = (46 / 192, 60 / 128), (152 / 192, 50 / 128)
 
@@ -108,3 +111,39 @@ def test_settings_of_an_earlier_page_are_kept(browser: Any, address: str, tmp_pa
     until(browser, is_shown("player"))
     until_pixel(browser, BLUE, [0x10, 0x20, 0x30])
     assert browser.find_element("css selector", "[name=edges]:checked").get_attribute("value") == "map"
+
+
+def test_the_list_follows_its_jobs_and_the_server(browser: Any, tmp_path: Path) -> None:
+    state = "document.querySelector('#saved-videos small')?.textContent"
+    connection = "document.getElementById('connection').textContent"
+    with Server(tmp_path / "jobs", workers.held) as server:
+        browser.get(server.address)
+        choose_video(browser, encode_images(tmp_path / "two.mp4", two_squares(6)))
+        until_segmented(browser, 5)
+        browser.find_element("id", "new").click()
+        until(browser, f"{state} === 'in progress'")
+        browser.execute_script("document.querySelector('#saved-videos a').focus()")
+        server.stop()
+        until(browser, connection)
+        workers.release(tmp_path / "jobs")
+        server.start()
+        until(browser, f"{state}.startsWith('kept for') && !{connection}")
+        until(browser, "document.querySelector('#saved-videos img').src.startsWith('data:')")
+        assert browser.execute_script("return document.activeElement.matches('#saved-videos a')")
+
+
+def test_back_leads_to_the_start_page(browser: Any, address: str, tmp_path: Path) -> None:
+    video = encode_images(tmp_path / "two.mp4", two_squares(2))
+    browser.get(address)
+    browser.find_element("id", "file").send_keys(str(video))
+    until(browser, is_shown("setup"))
+    browser.back()
+    until(browser, is_shown("start"))
+    choose_video(browser, video)
+    until(browser, is_shown("player"))
+    until_state(browser)
+    browser.find_element("id", "more-formats").click()
+    browser.back()
+    until(browser, f"{is_shown('start')} && !document.querySelector('dialog[open]')")
+    browser.back()
+    assert not browser.current_url.startswith(address)

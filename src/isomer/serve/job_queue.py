@@ -9,7 +9,7 @@ from collections.abc import AsyncIterator, Callable
 from contextlib import asynccontextmanager
 from dataclasses import replace
 from pathlib import Path
-from typing import Any
+from typing import Any, Literal
 
 from isomer.errors import InputError
 from isomer.options import VideoOptions
@@ -27,6 +27,8 @@ from isomer.serve.workers.worker_process import WorkerError, WorkerProcess
 from isomer.system.files import discard
 
 _ATTEMPTS = 2  # after which a job that crashes the server is lost
+
+type BackgroundKind = Literal["picture", "font"]
 
 
 class JobQueue:
@@ -139,14 +141,15 @@ class JobQueue:
         self.metrics.upload_bytes.inc(job.bytes)
 
     @asynccontextmanager
-    async def add_background(self, job: Job, size: int) -> AsyncIterator[Path]:
+    async def add_background(self, job: Job, size: int, kind: BackgroundKind | None = None) -> AsyncIterator[Path]:
         """Yield the path for the background of a job's composites. Then the file is checked; a bad one is removed."""
+        check = {"picture": tasks.check_picture, "font": tasks.check_font, None: tasks.check_background}[kind]
         path = self.store.path(job) / BACKGROUNDS / secrets.token_hex(8)
         with self.store.reserve(size):
             try:
                 path.parent.mkdir(exist_ok=True)
                 yield path
-                await self._check(job, tasks.check_background, path)
+                await self._check(job, check, path)
             except BaseException:
                 discard(path)
                 raise

@@ -42,6 +42,7 @@ export class BackgroundFile {
   /** Take a file of the user, in place of one that is still on its way; `onAccepted()` is called if the server takes it. */
   choose(file, onAccepted) {
     this.#stopUpload();
+    showNotice(""); // it may be about the file before
     const abort = new AbortController();
     this.upload = { name: file.name, abort, hasFailed: this.#upload(file, abort.signal, onAccepted) };
     this.label.textContent = "Uploading…";
@@ -124,9 +125,10 @@ export class BackgroundFile {
   /** Resolves with whether it has failed, and was not merely stopped. */
   async #upload(file, signal, onAccepted) {
     const isUploaded = await this.#attempt(async () => {
-      const response = await request(`v1/jobs/${this.job.id}/backgrounds`, { method: "POST", body: file, signal });
+      const address = `v1/jobs/${this.job.id}/backgrounds?kind=${this.isPicture ? "picture" : "font"}`;
+      const response = await request(address, { method: "POST", body: file, signal });
       [this.id.value, this.name.value] = [(await response.json()).background, file.name];
-    }, signal);
+    }, signal, file.name);
     if (signal.aborted) return false;
     this.upload = null;
     this.update();
@@ -155,12 +157,12 @@ export class BackgroundFile {
   }
 
   /** Do something that may fail; then tell the user why. Return whether it worked. */
-  async #attempt(action, signal = this.signal) {
+  async #attempt(action, signal = this.signal, name = this.name.value) {
     try {
       await action();
       return true;
     } catch (error) {
-      if (!signal.aborted) showNotice(error.message);
+      if (!signal.aborted) showNotice(`${name || "Your file"}: ${error.message}`);
       return false;
     }
   }

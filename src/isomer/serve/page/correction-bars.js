@@ -35,14 +35,18 @@ export class CorrectionBars {
     $("bars").replaceChildren();
   }
 
-  /** Show the corrections of a video. `listed` is the server's last list of them; `shots` have their first and last frames. */
-  show({ corrections, listed, shots, frameCount }) {
+  /**
+   * Show the corrections of a video. `listed` is the server's last list of them; `shots` have their first and last frames.
+   * A new one is chosen only while the user `isCorrecting`, so that a key deletes none that they have not just made.
+   */
+  show({ corrections, listed, shots, frameCount, isCorrecting }) {
     Object.assign(this, { shots, frameCount });
     const earlier = [...this.bars]; // a bar stays, with its focus and a begun drag
     this.bars = corrections.map((correction, place) => {
       const key = toKey(correction);
       const index = earlier.findIndex((bar) => bar.key === key);
       const bar = index < 0 ? this.#createBar(key) : earlier.splice(index, 1)[0];
+      if (index < 0 && isCorrecting) this.chosen = bar;
       const { changed = [] } = [listed[place], ...listed].find((other) => other && toKey(other.correction) === key) ?? {};
       return Object.assign(bar, { correction, changed, number: place + 1 });
     });
@@ -74,7 +78,7 @@ export class CorrectionBars {
     };
     for (const side of SIDES) this.#connectHandle(bar, side, element.querySelector(`.${side}`));
     $("bars").append(element);
-    return (this.chosen = bar);
+    return bar;
   }
 
   #connectHandle(bar, side, handle) {

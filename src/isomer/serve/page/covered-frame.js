@@ -1,3 +1,4 @@
+// @ts-check
 // A small frame in which the objects are hidden. What stays sharp in it is what the user has to look for.
 
 import { averageCells, chooseCell } from "./effects.js";

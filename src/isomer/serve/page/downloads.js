@@ -4,7 +4,7 @@ import { findFormat, listGroups } from "./formats.js";
 import { describeStep, describeTimeLeft } from "./job-progress.js";
 import { showNotice } from "./messages.js";
 import { messengers } from "./messengers.js";
-import { request, sleep } from "./server.js";
+import { readWarnings, request, sleep } from "./server.js";
 
 const ADDRESS_MS = 60_000; // that a browser may take to begin to save a file
 const POLL_MS = 500;
@@ -141,11 +141,7 @@ function save(content, name) {
 
 /** Return the warnings about a download as sentences, without those that the page shows already. */
 function describeWarnings(response) {
-  const warnings = JSON.parse(response.headers.get("Isomer-Warnings") ?? "[]");
-  return warnings
+  return readWarnings(response)
     .filter((text) => !$("job-warning").textContent.includes(text))
-    .map((text) => text.replace(/^(video|frames): /, "")) // the name of the upload on the server
-    .map((text) => text.replace(/;[^;]*(=|--)[^;]*$/, "")) // a remedy that names parameters, which the page does not have
-    .map((text) => `${text[0].toUpperCase()}${text.slice(1).replaceAll("_", " ")}.`)
     .join(" ");
 }

@@ -4,6 +4,7 @@ import { showNotice } from "./messages.js";
 import { request } from "./server.js";
 
 const NO_OBJECT = "There is no whole object here. Choose a tool that adds or removes a part.";
+const STROKE_SAMPLES = 7; // points at which the server is asked whose object a stroke touches
 const ONLY_LISTED = "To show this one, untick it in the list of hidden objects.";
 
 export class Edits {
@@ -28,8 +29,11 @@ export class Edits {
   /** Send a correction. */
   correct(marks) {
     const correction = { ...marks, for_cover: this.objects.hides };
-    const covers = this.objects.hides && (correction.box || (correction.brush && !correction.brush.erase));
-    this.#make(correction, () => (covers ? this.#addObject(correction) : this.history.add(correction)));
+    const paints = correction.brush && !correction.brush.erase;
+    this.#make(correction, () => {
+      if (correction.for_cover && (correction.box || paints)) return this.#addObject(correction);
+      return paints ? this.#addInSight(correction, sample(correction.brush.points)) : this.history.add(correction);
+    });
   }
 
   /** Make a click. A second one on the same place replaces the first by its next meaning, if there are several. */
@@ -88,14 +92,29 @@ export class Edits {
 
   /** Add or remove what is at the point, as the tool says. */
   async #changePart(click) {
-    const { history, objects } = this;
+    const { history } = this;
     if (click.problem) return showNotice(click.problem);
     if (click.tool === "remove") return history.add(toCorrection(click));
     if (click.isOnObject) return showNotice("This spot is in the mask already. Click on what is missing, or use the brush.");
     if (this.#isLeftOut(await this.#findObject(click), click)) return this.#addObject(toCorrection(click));
-    const step = await history.add(toCorrection(click));
-    const id = history.dropped ? await this.#findObject(click).catch(() => null) : null;
-    if (id !== null && !objects.find(id)) this.#choose(id, false); // it is a new object, which the choice may lack
+    return this.#addInSight(toCorrection(click), [click.point]);
+  }
+
+  /** Send a correction that adds at some points. What would go to an object that is left out becomes one of its own. */
+  async #addInSight(correction, points) {
+    const { history, objects } = this;
+    if (!history.dropped || this.job.state !== "done") return history.add(correction);
+    const place = { frame: correction.frame, hide: correction.for_cover };
+    const findIds = () => Promise.all(points.map((point) => this.#findObject({ ...place, point }).catch(() => null)));
+    const isLeftOut = (id) => objects.find(id) && this.#isDropped(id);
+    if ((await findIds()).some(isLeftOut)) return this.#addObject(correction);
+    const step = await history.add(correction);
+    const ids = await findIds();
+    if (ids.some(isLeftOut)) { // it has gone to the nearest object
+      await history.withdraw();
+      return this.#addObject(correction);
+    }
+    for (const id of new Set(ids)) if (id !== null && !objects.find(id)) this.#choose(id, false); // the choice may lack a new one
     return step;
   }
 
@@ -187,6 +206,12 @@ export function changesPart({ tool }) {
 /** Whether a click takes something out of the mask. */
 export function removes({ tool, isOnObject }) {
   return tool === "remove" || (tool === "select" && isOnObject);
+}
+
+/** Return a few points of a stroke, from its first to its last. */
+function sample(points) {
+  const count = Math.min(points.length, STROKE_SAMPLES);
+  return Array.from({ length: count }, (_, number) => points[Math.round((number * (points.length - 1)) / Math.max(count - 1, 1))]);
 }
 
 function toCorrection(click) {

@@ -1,3 +1,4 @@
+// @ts-check
 // Blurs and blocks for the moving preview. Both are a small image, which the renderer enlarges.
 
 import { blur, measureCover } from "./mask-adjustments.js";

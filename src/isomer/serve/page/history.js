@@ -1,10 +1,13 @@
 // What the user has changed, as steps that can be undone: corrections, which the server keeps, the choice of objects, and the look.
 
 import { showNotice } from "./messages.js";
-import { request } from "./server.js";
+import { readWarnings, request } from "./server.js";
 
 const MAX_STORED = 40_000; // characters of the stored steps; the settings of a job have 64 KiB
 export const CHANGED_ELSEWHERE = "The corrections were changed in another window, and are shown now.";
+
+/** A correction has changed nothing, and was taken back; the message says why. */
+class NoChangeError extends Error {}
 
 /**
  * A step has what is on its far side, and taking it swaps that with the present. So undoing and redoing are the same.
@@ -26,6 +29,7 @@ export class History {
     this.foreignChanges = 0; // counts those of them that were made elsewhere
     this.queue = Promise.resolve(); // of changes, which are made one after the other
     this.unfinished = 0; // number of those that are not made yet
+    this.unread = new Set(); // the keys of corrections that the server reads only when the job is done
     this.#restore(stored);
   }
 
@@ -50,7 +54,7 @@ export class History {
     this.unfinished--;
     if (this.signal.aborted) return;
     if (failure) {
-      showNotice(`${failure.message} The change was not made.`);
+      showNotice(failure instanceof NoChangeError ? failure.message : `${failure.message} The change was not made.`);
       return this.onState();
     }
     this.onStep();
@@ -85,6 +89,18 @@ export class History {
     return this.#changeCorrection(number, { range });
   }
 
+  /** Take back the corrections of the running job that have changed nothing, given the server's list of all. */
+  async dropUnchanged(listed) {
+    const isIdle = ({ correction, changed, is_complete: isComplete }) => isComplete && !changed.length && this.unread.has(toKey(correction));
+    const keys = listed.filter(isIdle).map(({ correction }) => toKey(correction));
+    this.unread.clear();
+    if (!keys.length) return;
+    await this.make(async () => {
+      for (const key of keys) await this.#swapCorrection({ key });
+      this.past = this.past.filter(({ key }) => !keys.includes(key));
+    });
+  }
+
   /** Take over what another window has done to the corrections. */
   async refresh() {
     const takingOver = this.queue.then(() => this.#takeOver());
@@ -105,12 +121,22 @@ export class History {
 
   // --- The parts of a change, for `make` ---
 
-  /** Send a correction, and return its step. */
+  /** Send a correction, and return its step. If it changes nothing, it is taken back, and this rejects with the reason. */
   async add(correction) {
     const step = { dropped: this.dropped };
     await this.#checkCurrent();
-    await this.#send("", "POST", correction);
-    return { ...step, key: toKey(this.job.corrections.at(-1)), number: this.job.corrections.length };
+    const response = await this.#request("", "POST", correction);
+    const [job, [reason]] = [await response.json(), readWarnings(response)];
+    this.#takeCorrections(reason ? await (await this.#request(`/${job.corrections.length}`, "DELETE")).json() : job);
+    if (reason) throw new NoChangeError(reason);
+    this.revision++;
+    if (job.state !== "done") this.unread.add(toKey(job.corrections.at(-1)));
+    return { ...step, key: toKey(job.corrections.at(-1)), number: job.corrections.length };
+  }
+
+  /** Delete the correction that `add` has just sent. */
+  withdraw() {
+    return this.#send(`/${this.job.corrections.length}`, "DELETE");
   }
 
   stepBack() {
@@ -195,9 +221,13 @@ export class History {
   }
 
   async #send(path, method, content) {
-    const options = { method, body: JSON.stringify(content), headers: { "Content-Type": "application/json" }, signal: this.signal };
-    this.#takeCorrections(await (await request(`v1/jobs/${this.job.id}/corrections${path}`, options)).json());
+    this.#takeCorrections(await (await this.#request(path, method, content)).json());
     this.revision++;
+  }
+
+  #request(path, method, content) {
+    const options = { method, body: JSON.stringify(content), headers: { "Content-Type": "application/json" }, signal: this.signal };
+    return request(`v1/jobs/${this.job.id}/corrections${path}`, options);
   }
 
   #takeCorrections({ corrections, undone, revision }) {

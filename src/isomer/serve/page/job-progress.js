@@ -5,6 +5,7 @@ import { formatDuration } from "./format-time.js";
 import { findVideo } from "./saved-videos.js";
 import { RefusedError, read, sleep } from "./server.js";
 import { showView } from "./views.js";
+import { reword } from "./wording.js";
 
 const POLL_MS = 400;
 const $ = (id) => document.getElementById(id);
@@ -42,7 +43,7 @@ export async function followJob(id, signal, onJob) {
   const forgetTimeLeft = () => job && onJob({ ...job, seconds_left: null });
   for (;;) {
     job = await read(`v1/jobs/${id}`, "json", signal, forgetTimeLeft);
-    if (job.error) throw new RefusedError(422, job.error);
+    if (job.error) throw new RefusedError(422, reword(job.error));
     if (job.state === "done" || onJob(job)) return job;
     await sleep(POLL_MS, signal);
   }

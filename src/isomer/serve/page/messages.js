@@ -19,3 +19,8 @@ export function showNotice(text) {
   clearTimeout(timer);
   timer = setTimeout(() => (notice.textContent = ""), Math.max(NOTICE_MS, LETTER_MS * text.length));
 }
+
+/** Remove the notice if it has this text, because its cause is gone. */
+export function withdrawNotice(text) {
+  if (notice.textContent === text) showNotice("");
+}

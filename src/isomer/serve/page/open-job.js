@@ -9,6 +9,7 @@ import { THE_REST } from "./objects.js";
 import { Preview } from "./preview.js";
 import { read, request, sleep } from "./server.js";
 import { Sticker } from "./sticker.js";
+import { reword } from "./wording.js";
 
 const POLL_MS = 250;
 const WATCH_MS = 2000; // between looks for changes from other windows
@@ -183,8 +184,11 @@ export class OpenJob {
     const { loaded } = this;
     const { hides } = this.objects;
     if (loaded.objects !== this.#describeObjects()) {
-      await this.#followSpread();
+      const { revision } = this.history;
+      const warning = await this.#followSpread();
       await this.#loadCorrections();
+      await this.history.dropUnchanged(this.listed);
+      if (warning && revision) showNotice(reword(warning)); // not about a change from before the page was opened
       await this.#loadObjects();
     }
     if (state === this.#describeState()) await this.#loadTimeline(state);
@@ -212,10 +216,9 @@ export class OpenJob {
     }
   }
 
-  /** Show the corrections spreading, until they have reached all frames. */
+  /** Show the corrections spreading, until they have reached all frames; return the warning about them, if there is one. */
   async #followSpread() {
     const { preview } = this;
-    const { revision } = this.history;
     const countdown = new Countdown();
     let spread;
     try {
@@ -227,7 +230,7 @@ export class OpenJob {
         await sleep(POLL_MS, this.signal);
       }
       if (this.spread && !this.#hasReachedFrame()) this.#showNewMasks();
-      if (spread.warning && revision) showNotice(spread.warning); // not about a change from before the page was opened
+      return spread.warning;
     } finally {
       Object.assign(this, { spread: null, timeLeft: "" });
       this.onState();

@@ -4,9 +4,9 @@ import { confirmDeletion } from "./confirm-deletion.js";
 import { Countdown } from "./countdown.js";
 import { measureTime } from "./expected-time.js";
 import { awaitFirstFrame, showProgress, showUpload, showWork } from "./job-progress.js";
-import { showNotice } from "./messages.js";
+import { showConnection, showNotice } from "./messages.js";
 import { offerMessengers } from "./messengers.js";
-import { closePlayer, connectPlayer, openPlayer, takeBackground } from "./player.js";
+import { NOT_FOR_STICKERS, closePlayer, connectPlayer, openPlayer, takeBackground } from "./player.js";
 import { findVideo, forgetVideo, saveVideo } from "./saved-videos.js";
 import { read, request } from "./server.js";
 import { selected } from "./settings.js";
@@ -14,11 +14,12 @@ import { offerChoices, showSetup } from "./setup.js";
 import { connectStart, showStart } from "./start.js";
 import { offerTerms } from "./terms.js";
 import { uploadVideo } from "./upload.js";
-import { showView } from "./views.js";
+import { isVisible, showView } from "./views.js";
 
 const $ = (id) => document.getElementById(id);
 let visit = new AbortController(); // ends what belongs to the view before
 let newJob = null; // the ID of the job that this window has submitted, until it is opened
+let photograph = null; // that was dropped for the new job's background
 
 /** Leave the view that is shown, and everything that it waits for. */
 function leave() {
@@ -26,6 +27,8 @@ function leave() {
   visit = new AbortController();
   closePlayer();
   showNotice("");
+  showConnection(true); // the next view finds out for itself
+  for (const dialog of document.querySelectorAll("dialog[open]:not(#token-dialog)")) dialog.close();
   return visit.signal;
 }
 
@@ -33,17 +36,31 @@ function leave() {
 function showAddress() {
   const signal = leave();
   const id = location.hash.slice(1);
+  if (id !== newJob) photograph = null;
   if (id) {
     attempt(signal, () => openJob(id, signal), showAddress);
   } else {
     showUpload(null);
-    showStart();
+    showStart(signal);
   }
 }
 
+/** Add an address to the browser's history. It takes the place of a view that is only passed, so Back skips that. */
+function enter(address, isPassing = false) {
+  history[history.state?.isPassing ? "replaceState" : "pushState"]({ isPassing }, "", address);
+}
+
 function goTo(address) {
-  history.pushState(null, "", address);
+  enter(address);
   showAddress();
+}
+
+/** Leave the view for a new video. It has no job yet, and Back leads from it to the start page. */
+function beginVideo() {
+  if (location.hash) enter(location.pathname);
+  enter(location.pathname, true);
+  photograph = null;
+  return leave();
 }
 
 const goHome = () => goTo(location.pathname);
@@ -70,7 +87,10 @@ async function openJob(id, signal) {
   signal.throwIfAborted();
   showUpload(null);
   saveVideo(id, { name: job.name, quality: job.quality });
-  await openPlayer(job, signal, cancel);
+  const isDone = openPlayer(job, signal, cancel);
+  if (photograph) takeBackground(photograph);
+  photograph = null;
+  await isDone;
   const { isThorough, isProject } = findVideo(id) ?? {};
   if (!job.names && !isThorough && !isProject && job.attempts === 1) saveVideo(id, measureTime(job));
 }
@@ -81,7 +101,8 @@ async function cancelJob(id) {
   const mayLoseWork = !job || job.state === "done" || job.corrections.length > 0;
   if (mayLoseWork && !(await confirmDeletion(job?.name ?? "this video"))) return;
   forgetVideo(id);
-  goHome();
+  history.replaceState(null, "", location.pathname); // Back would lead to the deleted job
+  showAddress();
   request(`v1/jobs/${id}`, { method: "DELETE" }).catch(console.error);
 }
 
@@ -103,14 +124,21 @@ async function submit(file, parameters, signal, project = []) {
   goTo(`#${job.id}`);
 }
 
+/** Make a photograph the background of the video, as soon as that is shown. */
+function takePhotograph(file) {
+  if (isVisible("player")) return takeBackground(file);
+  photograph = selected("purpose") === "sticker" ? null : file;
+  showNotice(photograph ? `${file.name} will be the background.` : NOT_FOR_STICKERS);
+}
+
 function openFile(file, project) {
-  const signal = leave();
+  const signal = beginVideo();
   if (project.length) attempt(signal, () => submit(file, {}, signal, project));
   else showSetup(file, (parameters) => attempt(signal, () => submit(file, parameters, signal)), signal);
 }
 
 function openExample(address) {
-  const signal = leave();
+  const signal = beginVideo();
   const name = address.split("/").pop();
   attempt(signal, async () => {
     showWork(name, goHome);
@@ -126,7 +154,7 @@ const description = read("v1/server", "json").then(async (server) => {
   offerChoices(described);
   connectPlayer(described);
 });
-connectStart(openFile, openExample, takeBackground);
+connectStart(openFile, openExample, takePhotograph);
 for (const link of document.querySelectorAll("[data-home]")) {
   link.onclick = (event) => {
     event.preventDefault(); // the page stays loaded
@@ -134,5 +162,5 @@ for (const link of document.querySelectorAll("[data-home]")) {
   };
 }
 $("local").hidden = !["localhost", "127.0.0.1", "[::1]"].includes(location.hostname);
-addEventListener("hashchange", showAddress);
+addEventListener("popstate", showAddress);
 showAddress();

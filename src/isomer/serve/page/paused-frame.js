@@ -1,3 +1,4 @@
+// @ts-check
 // The picture of a paused frame. The server draws it as it draws downloads.
 
 import { read, sleep } from "./server.js";

@@ -10,7 +10,7 @@ import { NO_BACKGROUND, nameDownload } from "./formats.js";
 import { CHANGED_ELSEWHERE } from "./history.js";
 import { describeProgress } from "./job-progress.js";
 import { Layers } from "./layers.js";
-import { showNotice } from "./messages.js";
+import { showNotice, withdrawNotice } from "./messages.js";
 import { describeLimits, messengers } from "./messengers.js";
 import { ObjectList, THE_REST } from "./objects.js";
 import { OpenJob } from "./open-job.js";
@@ -25,8 +25,11 @@ import { StoredSettings } from "./stored-settings.js";
 import { Timeline } from "./timeline.js";
 import { TOOL_KEYS, describeTools } from "./tools.js";
 import { isVisible, showView } from "./views.js";
+import { reword } from "./wording.js";
 import { Zoom } from "./zoom.js";
 
+export const NOT_FOR_STICKERS = "A sticker has no background. To use the photograph, choose New background, and drop it again.";
+const NEEDS_ALL_FRAMES = "This tool works when all frames are done.";
 const EXACT_PICTURE = "the exact picture";
 const CUTOUT_COLOR = "#00b140"; // behind the small cutouts at first; few things have it
 const MOVING_OPTIONS = /^(object_|sticker|aspect)/; // which take the frame from its place
@@ -109,6 +112,7 @@ export function closePlayer() {
 
 /** Make a file the background of the job that is open. */
 export function takeBackground(file) {
+  if (settings.isSticker()) return showNotice(NOT_FOR_STICKERS);
   layers.background.choose(file, () => document.querySelector("[name=background][value=file]").click());
 }
 
@@ -130,6 +134,7 @@ export function connectPlayer(description) {
     ["redo", ["Ctrl+Z", "Ctrl+y"], () => current.history.redo()],
     ["other-shape", ["c"], chooseOtherShape],
     ["all-frames", ["g"], () => $("all-frames").disabled || strip.toggleSheet()],
+    [null, ["Escape"], () => strip.toggleSheet(false)],
     [null, ["Delete", "Backspace"], () => bars.deleteChosen()],
     ["next-check", ["n"], goToNextCheck],
     ["compare", ["o"], toggleOriginal],
@@ -232,11 +237,18 @@ function showHelp() {
   const isLeftOut = tool === "move" && findSticker()?.has(current.preview.index) === false;
   $("picture-note").textContent = missing ? `Out of date: waiting for ${missing}…` : isLeftOut ? "This frame is not in the sticker." : pausedFrame.problem;
   $("picture-note").classList.toggle("late", missing === EXACT_PICTURE);
-  const warning = current.job.warning ?? "";
+  const warning = describeJobWarning();
   if ($("job-warning").textContent !== warning) Object.assign($("job-warning"), { textContent: warning, hidden: !warning });
   $("picture").setAttribute("aria-busy", Boolean(missing));
   const isFinal = current.isDone && !missing && !isLeftOut && !pausedFrame.problem && !$("title-problem").textContent;
   describeTools({ tool, hides: settings.hidesObject(), aimed: input.aimed, canDrag, canRepeat, isFinal });
+}
+
+/** Return the warnings about the job that still hold. */
+function describeJobWarning() {
+  const isMended = (line) => line.includes("no object found") && objects.objects.length > 0;
+  const lines = (current.job.warning ?? "").split("\n").filter((line) => !isMended(line));
+  return reword(lines.join("\n"));
 }
 
 /** Return the name of what the download would have and the picture still lacks, or nothing. */
@@ -285,7 +297,8 @@ function showState() {
   $("job-progress").hidden = isDone;
   $("segmented").value = job.progress;
   $("segmented-step").textContent = describeProgress(job);
-  $("redraw").disabled = !isDone;
+  for (const id of ["redraw", "download-likely", "more-formats"]) $(id).disabled = !isDone;
+  if (isDone) withdrawNotice(NEEDS_ALL_FRAMES);
   $("undo").disabled = !history.past.length && !edits.pending.length;
   $("redo").disabled = !history.future.length;
   if (objects.hides !== settings.hidesObject()) {
@@ -297,7 +310,7 @@ function showState() {
 
   timeline.setCount(frameCount);
   timeline.showMarks({ check: toCheck });
-  bars.show({ corrections: job.corrections, listed: current.listed, shots: objects.shots, frameCount });
+  bars.show({ corrections: job.corrections, listed: current.listed, shots: objects.shots, frameCount, isCorrecting: edits.pending.length > 0 });
   showCutouts();
   const [messenger, sticker] = [settings.findMessenger(), findSticker()];
   timeline.showReached(isDone ? (spread?.reached ?? (sticker ? [[sticker.first, sticker.last]] : undefined)) : [[0, job.frames_done - 1]]);
@@ -349,6 +362,7 @@ function changeLook(name) {
   const [earlier, { history }] = [look, current];
   look = settings.readSettings();
   const hasChanged = Object.keys(look).some((key) => !["view", "title-color"].includes(key) && look[key] !== earlier[key]);
+  if (hasChanged) showNotice(""); // it was about the earlier look
   if (hasChanged) history.changeLook(earlier, name === "purpose" ? chooseObjects(history.dropped) : history.dropped);
   if (["purpose", "sticker", "messenger", "aspect"].includes(name)) chooseTool(name === "purpose" ? PURPOSES[look.purpose].tool : "move");
   settings.describeSettings();
@@ -403,7 +417,7 @@ function describeClick(point) {
 function click(point) {
   const { job, preview, edits } = current;
   const clicked = describeClick(point);
-  if (!changesPart(clicked) && job.state !== "done") return showNotice("This tool works when all frames are done.");
+  if (!changesPart(clicked) && job.state !== "done") return showNotice(NEEDS_ALL_FRAMES);
   const pointsOf = (correction) => (changesPart(clicked) ? correction[clicked.tool] : (correction.add ?? correction.remove));
   const isDouble = edits.pending.some((correction) => correction.frame === clicked.frame && `${pointsOf(correction)}` === `${point}`);
   if (!isDouble) edits.click(clicked);

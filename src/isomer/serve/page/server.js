@@ -2,6 +2,7 @@
 
 import { NO_ANSWER, showConnection } from "./messages.js";
 import { authorization, readToken, renewToken } from "./token.js";
+import { reword } from "./wording.js";
 
 const FIRST_PAUSE_MS = 500;
 const LONGEST_PAUSE_MS = 10_000;
@@ -27,9 +28,14 @@ export function createError(status, text) {
   if (UNAVAILABLE.includes(status)) return new ConnectionError();
   try {
     const { detail } = JSON.parse(text);
-    if (typeof detail === "string") return new RefusedError(status, detail);
+    if (typeof detail === "string") return new RefusedError(status, reword(detail));
   } catch {} // not from this server, perhaps from a proxy
   return new RefusedError(status, `The server answered with status ${status}.`);
+}
+
+/** Return the warnings of a response as sentences. */
+export function readWarnings(response) {
+  return JSON.parse(response.headers.get("Isomer-Warnings") ?? "[]").map(reword);
 }
 
 /** Send one request and return its response. */

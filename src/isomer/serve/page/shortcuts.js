@@ -17,6 +17,7 @@ export function connectShortcuts(actions, isActive) {
 
 /** Whether a key is for the control that has the focus: one typed into, or one reached with the keyboard. */
 function belongsToControl({ key, target }) {
+  if (key === "Escape") return false;
   if (target.matches("[type=number], [type=password], textarea")) return true;
   if (!usesKeyboard || target.id === "scrub") return false;
   const isPress = key === " " || key === "Enter";

@@ -1,3 +1,4 @@
+// @ts-check
 // The settings that the server keeps with a job. Several windows may show one job, so each sends only what its user has
 // changed, and follows the changes of the others. This browser keeps a change until the server has it.
 

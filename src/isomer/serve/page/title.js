@@ -39,7 +39,7 @@ export class Title {
     } catch (error) {
       if (signal.aborted) return;
       this.layout = null;
-      $("title-problem").textContent = error.message.replace(/^title=?: /, "").replace("use title_font=FILE with a font", "choose a font");
+      $("title-problem").textContent = error.message;
     }
     this.isLoading = false;
     this.onLoad();

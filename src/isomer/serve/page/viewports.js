@@ -1,3 +1,4 @@
+// @ts-check
 // The part of each frame that a result of another shape shows. The server plans it, as it does for downloads.
 
 import { showNotice } from "./messages.js";

@@ -77,7 +77,10 @@ def create_correction_router(queue: JobQueue) -> APIRouter:
 
     @router.post("", **takes_correction)
     async def correct(job_id: str, request: Request) -> Job:
-        """Correct the object in one frame. Objects, preview and results then follow the correction."""
+        """Correct the object in one frame. Objects, preview and results then follow the correction.
+
+        If it changes nothing in a finished job, the header `Isomer-Warnings` has the reason.
+        """
         find_job(queue, job_id)
         correction = await receive_correction(request, queue.limits)
         job = await find(job_id)

@@ -18,7 +18,7 @@ from isomer.errors import InputError
 from isomer.options import QUALITY_PRESETS, VideoOptions
 from isomer.options.option_group import get_options
 from isomer.options.spelling import read_number
-from isomer.serve.job_queue import JobQueue
+from isomer.serve.job_queue import BackgroundKind, JobQueue
 from isomer.serve.jobs import RANGE, UPLOADED, Job
 from isomer.serve.routes.answers import Route, describe_body, describe_errors
 from isomer.serve.routes.query import accept_spellings
@@ -215,17 +215,21 @@ def create_job_router(queue: JobQueue, root_path: str, lists_jobs: bool) -> APIR
             {
                 409: "the job has failed or is lost",
                 413: "the file is too large",
-                422: "not an image or a video that can be read",
+                422: "not an image, a video or a font that can be read",
                 507: "the storage is full",
             }
         ),
     )
-    async def add_background(job_id: str, request: Request) -> UploadedBackground:
+    async def add_background(
+        job_id: str,
+        request: Request,
+        kind: Annotated[BackgroundKind | None, Query(description="refuse a file of the other kind")] = None,
+    ) -> UploadedBackground:
         """Upload an image or a video as background of composites, or a font for their title; the job may still run."""
         job = find_job(queue, job_id)
         if job.state.is_final:
             job.check_done()
-        async with queue.add_background(job, get_upload_size(request, queue.limits)) as path:
+        async with queue.add_background(job, get_upload_size(request, queue.limits), kind) as path:
             await receive_file(request, path, queue.limits)
         return UploadedBackground(background=f"{UPLOADED}:{path.name}")
 

@@ -5,6 +5,7 @@ lost with the process, and then takes one short step, so that the next click nev
 """
 
 import time
+import warnings
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from pathlib import Path
@@ -61,7 +62,7 @@ class _Editing:
         frames = open_upload(job.folder, job.limits)
         self.session = job.open_session(frames, Results.open(job_results(job.folder)), job.options)
         self.preparing: tuple[int, Iterator[None]] | None = None
-        self.warnings: list[str] = []  # about the last change of the corrections
+        self.warnings: list[Warning] = []  # about the last change of the corrections
 
     def follow(self, corrections: Sequence[dict[str, Any]]) -> None:
         """Change the corrections of the session until it has these."""
@@ -78,8 +79,14 @@ _editings: dict[Path, _Editing] = {}  # by the folder of the job; the one that w
 
 
 def apply(job: EditedJob) -> None:
-    """Apply the corrections of a finished job to their own frames; `track` changes the others."""
+    """Apply the corrections of a finished job to their own frames, and warn only if one changes nothing.
+
+    `track` changes the other frames.
+    """
     _run(job, lambda _: None)
+    for warning in _editings[job.folder].warnings:
+        if isinstance(warning, applying.CorrectionWarning):
+            warnings.warn(warning, stacklevel=2)
 
 
 def restore(job: EditedJob, number: int, correction: dict[str, Any]) -> None:
@@ -105,7 +112,7 @@ def track(job: EditedJob) -> tuple[list[int], int | None, str | None]:
         return positions, None
 
     positions, pending = _run(job, step)
-    return positions, pending, "\n".join(_editings[job.folder].warnings) or None
+    return positions, pending, "\n".join(map(str, _editings[job.folder].warnings)) or None
 
 
 def has_reached(job: EditedJob, position: int) -> bool:
@@ -185,7 +192,7 @@ def _run[T](job: EditedJob, step: Callable[[_Editing], T]) -> T:
         except BaseException:
             close(job.folder)
             raise
-    editing.warnings += [text for text in map(str, caught) if text not in editing.warnings]
+    editing.warnings += [warning for warning in caught if str(warning) not in map(str, editing.warnings)]
     return result
 
 

@@ -20,7 +20,7 @@ from functools import lru_cache
 from pathlib import Path
 from typing import Any
 
-from isomer.errors import InputError
+from isomer.errors import ArgumentError, InputError
 from isomer.media import Frame, FrameSource
 from isomer.media.drawing.background import Canvas, open_background
 from isomer.media.drawing.titles.title import open_font
@@ -64,11 +64,22 @@ def check(folder: Path, limits: Limits) -> JobFields:
 
 
 def check_background(path: Path, limits: Limits) -> None:
-    """Check an uploaded layer of composites, or the font of their title."""
+    """Check an upload that may be a layer of composites or the font of their title."""
     with path.open("rb") as file:
-        if file.read(4) in _FONT_SIGNATURES and file.read(4) != b"ftyp":  # an MP4 begins with a length
-            open_font(path)
-            return
+        is_font = file.read(4) in _FONT_SIGNATURES and file.read(4) != b"ftyp"  # an MP4 begins with a length
+    (check_font if is_font else check_picture)(path, limits)
+
+
+def check_font(path: Path, limits: Limits) -> None:
+    """Check the uploaded font of a title."""
+    try:
+        open_font(path)
+    except ArgumentError as error:
+        raise InputError(f"background: {error.problem}") from error
+
+
+def check_picture(path: Path, limits: Limits) -> None:
+    """Check an uploaded layer of composites: an image or a video."""
     if is_still_image(path):  # it is decoded only once, so it may be a photograph, far larger than a frame
         try:
             open_background(path, VideoOptions.fit)
