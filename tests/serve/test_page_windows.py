@@ -97,12 +97,12 @@ def test_a_download_waits_for_the_photograph(browser: Any, address: str, video: 
     upload("red.png")
     until_pixel(browser, (0.5, 0.9), list(RED), tolerance=5)
     release_on_click = "document.getElementById('download-likely').addEventListener('click', () => release())"
-    browser.execute_script(f"{HOLD} {release_on_click}", "^POST .*backgrounds$")
+    browser.execute_script(f"{HOLD} {release_on_click}", "^POST .*/backgrounds")
     upload("green.png")
     frame = decode_video(download(browser, tmp_path / "downloads").read_bytes(), "rgb24")[0]
     assert frame[115, 96] == pytest.approx(GREEN, abs=10)
 
-    browser.execute_script(HOLD, "^POST .*backgrounds$")
+    browser.execute_script(HOLD, "^POST .*/backgrounds")
     upload("broken.png")
     browser.find_element("id", "download-likely").click()
     until(browser, "document.getElementById('notice').textContent.includes('nothing is downloaded')")
