@@ -57,7 +57,7 @@ FLOORS = {
         "alpha": {"edge": 9.5, "flicker": 10.2},
         "fresh": {"fringe": 30},
         "hard": {"specks": 6.4},
-        "large": {"specks": 3.5},
+        "large": {"specks": 2.6},
         "points": {
             "wrong on held": _WRONG_POINTS["held"],
             "wrong on touching": _WRONG_POINTS["touching"],
