@@ -7,11 +7,12 @@ from pathlib import Path
 from typing import Any
 
 import numpy as np
+from numpy.typing import NDArray
 
 from isomer.errors import ArgumentError, InputError
 from isomer.media.annotations.painted_mask import read_painted_mask
 from isomer.media.annotations.rle import encode_rle
-from isomer.media.frame import FrameSource
+from isomer.media.frame import FrameSource, seek_frames
 from isomer.media.labels import object_ids
 from isomer.media.reading.sampling import resolve_timecode
 from isomer.objects.corrections import Correction
@@ -57,8 +58,11 @@ def parse_corrections(
     corrections: list[Correction] = []
     for option, text in marks:
         try:
-            content = _parse_mark(option, text, size, brush_radius, max_pixels)
+            content = _parse_mark(option, text, size, brush_radius)
             frame = _find_frame(frame_times, source, text)
+            if option == "mask":
+                image = None if source is None else next(seek_frames(source, frame)).image
+                content = _read_mask(content["mask"], size, max_pixels, image)
             if option in ("box", "mask") and any(c.frame == frame and getattr(c, option) for c in corrections):
                 raise ValueError(f"the frame has a {option} already; give one")
             corrections.append(Correction.from_dict({"frame": frame, "number": object_id, **content}))
@@ -132,8 +136,8 @@ def _join(correction: Correction, mark: Correction) -> Correction:
     return replace(with_mask, box=box, add=correction.add + mark.add, remove=correction.remove + mark.remove)
 
 
-def _parse_mark(option: str, text: str, size: _Size, radius: float, max_pixels: int) -> dict[str, Any]:
-    """Return the entries that one value of an option gives a correction."""
+def _parse_mark(option: str, text: str, size: _Size, radius: float) -> dict[str, Any]:
+    """Return the entries that one value of an option gives a correction; of a mask, only its path."""
     value, separator, _ = text.rpartition("@")
     match option:
         case "add" | "remove":
@@ -146,18 +150,18 @@ def _parse_mark(option: str, text: str, size: _Size, radius: float, max_pixels: 
         case "mask" if not separator:
             raise ValueError("must be an image with a time such as mask.png@3.2s, or @80 for frame 80")
         case "mask":
-            return _read_mask(value, size, max_pixels)
+            return {"mask": value}
         case _:
             return {"redraw": True}
 
 
-def _read_mask(path: str, size: _Size, max_pixels: int) -> dict[str, Any]:
-    """Return the entries of a correction for the mask in an image file."""
-    labels, states_ids = read_painted_mask(Path(path), max_pixels)
+def _read_mask(path: str, size: _Size, max_pixels: int, image: NDArray[np.uint8] | None) -> dict[str, Any]:
+    """Return the entries of a correction for the mask in a file, given the image of its frame."""
+    labels, states_ids = read_painted_mask(Path(path), max_pixels, image)
     height, width = labels.shape
     if size and labels.any() and abs(width * size[1] / (height * size[0]) - 1) > _SAME_SHAPE:
         shapes = f"{width}x{height} but the video is {size[0]}x{size[1]}"
-        warnings.warn(f"{path}: {shapes}; the mask is stretched to the frame", stacklevel=4)
+        warnings.warn(f"{path}: {shapes}; the mask is stretched to the frame", stacklevel=3)
     numbers = object_ids(labels)
     if len(numbers) == 1 and (not states_ids or numbers[0] in (1, 255)):  # many tools give these to any object
         numbers = []

@@ -190,3 +190,34 @@ def test_a_guess_is_named(image: Image.Image, guess: str, tmp_path: Path) -> Non
     image.save(tmp_path / "0.png")
     with pytest.warns(UserWarning, match=guess):
         list(open_masks(tmp_path))
+
+
+@pytest.mark.parametrize("has_palette", [False, True])
+def test_a_posterized_cutout_is_one_mask(has_palette: bool, tmp_path: Path) -> None:
+    patches = np.random.default_rng(0).integers(1, 5, (18, 24), np.uint8).repeat(4, 0).repeat(4, 1)
+    image = indexed(patches * OBJECTS, [WHITE, BLACK, RED, BLUE, (200, 170, 140)])
+    image.info["transparency"] = 0
+    (image if has_palette else image.convert("RGBA")).save(tmp_path / "0.png")
+    for command, mask in find_masks(tmp_path).items():
+        np.testing.assert_array_equal(mask, OBJECTS, command)
+    assert read_painted_mask(tmp_path / "0.png", MAX_PIXELS).labels.max() == 1
+
+
+def test_paint_behind_a_fence_stays_an_object(tmp_path: Path) -> None:
+    labels = np.where(OBJECTS & (np.indices(LABELS.shape) % 8 < 3).any(axis=0), np.uint8(3), LABELS)
+    with_alpha(DAVIS_PALETTE[labels], OBJECTS).save(tmp_path / "0.png")
+    np.testing.assert_array_equal(read_painted_mask(tmp_path / "0.png", MAX_PIXELS).labels, labels)
+
+
+def test_flat_colors_are_no_objects_if_the_frame_has_them(tmp_path: Path) -> None:
+    cartoon = paint(WHITE, RED, BLACK)
+    with_alpha(cartoon & 0xE0, OBJECTS).save(tmp_path / "0.png")
+    np.testing.assert_array_equal(read_painted_mask(tmp_path / "0.png", MAX_PIXELS, cartoon).labels, OBJECTS)
+    with_alpha(paint(WHITE, BLUE, RED), OBJECTS).save(tmp_path / "0.png")
+    assert read_painted_mask(tmp_path / "0.png", MAX_PIXELS, cartoon).labels.max() == 2
+
+
+def test_an_erased_mask_is_no_cutout_of_a_dark_frame(tmp_path: Path) -> None:
+    night = paint(BLACK, WHITE, WHITE)
+    erased(night).save(tmp_path / "0.png")
+    np.testing.assert_array_equal(read_painted_mask(tmp_path / "0.png", MAX_PIXELS, night).labels, OBJECTS)

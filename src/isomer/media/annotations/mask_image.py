@@ -19,6 +19,8 @@ NOISE = 12
 """Difference of 8-bit levels that lossy compression leaves within an area of one color."""
 
 _AROUND = 0.9  # fraction of the border from which on a region is probably the background
+_MAX_SPLITS = 4  # further areas into which other objects may cut the paint of one
+_MIN_RECURRING = 3  # colors with more areas than that, from which on an image is a picture
 
 
 class MaskImage(NamedTuple):
@@ -46,12 +48,14 @@ class MaskImage(NamedTuple):
 def decode_mask(data: bytes, path: str | Path, max_pixels: int = MAX_PIXELS) -> MaskImage:
     """Decode the image of a mask that was read from `path`.
 
-    If palette entries other than the first and `VOID` are transparent, the palette holds colors, not objects.
+    A palette holds colors, not objects, if entries other than the first and `VOID` are transparent, or in a cutout.
     """
     header = png.read_header(data)
     if header is not None and header.color_type == png.PALETTE:
         indices = decode_palette(data, path, max_pixels)
-        if not png.parse(data).chunks.get(b"tRNS", b"")[1:VOID].strip(b"\xff"):
+        alphas = png.parse(data).chunks.get(b"tRNS", b"")
+        is_cutout = alphas[:1] == b"\0" and is_patchwork(read_palette(data)[indices], indices > 0)
+        if not (is_cutout or alphas[1:VOID].strip(b"\xff")):
             return MaskImage(turn_upright(indices, data), palette=read_palette(data))
     image = turn_upright(decode_unchanged(data, path, max_pixels), data)
     if image.dtype not in (np.uint8, np.uint16):
@@ -95,6 +99,21 @@ def find_flat(levels: NDArray[Any], *, lossy: bool = False) -> NDArray[np.bool_]
     kernel = np.ones((3, 3) if lossy else (2, 2), np.uint8)
     spread = cv2.morphologyEx(levels, cv2.MORPH_GRADIENT, kernel)
     return (spread if spread.ndim == 2 else find_brightness(spread)) <= (NOISE if lossy else 0)
+
+
+def is_patchwork(colors: NDArray[np.uint8], opaque: NDArray[np.bool_]) -> bool:
+    """Tell whether several colors of an image [H, W, 3] recur all over its opaque pixels, as in a posterized picture.
+
+    Paint has few areas of each color on one thing. Only one color has many if that object is behind a fence.
+    """
+    areas = opaque & find_flat(colors)
+    count, regions = cv2.connectedComponents(areas.view(np.uint8), connectivity=4)
+    region_colors = np.zeros((count, 3), np.uint8)
+    region_colors[regions[areas]] = colors[areas]
+    _, counts = np.unique(region_colors[1:], axis=0, return_counts=True)
+    things = opaque & find_flat(opaque.view(np.uint8))
+    thing_count = cv2.connectedComponents(things.view(np.uint8), connectivity=4)[0] - 1
+    return bool(np.count_nonzero(counts > thing_count + _MAX_SPLITS) >= _MIN_RECURRING)
 
 
 def measure_border(pixels: NDArray[Any]) -> float:

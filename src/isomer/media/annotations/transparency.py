@@ -21,6 +21,7 @@ from isomer.media.annotations.mask_image import (
     find_flat,
     find_white,
     has_only_grays,
+    is_patchwork,
     measure_border,
 )
 
@@ -108,7 +109,7 @@ def _has_varying_alpha(images: Iterable[MaskImage]) -> bool:
 
 
 def _list_paints(image: MaskImage) -> set[tuple[int, ...]] | None:
-    """Return the colors of the opaque areas of an image; None if they have shades, as a picture does."""
+    """Return the colors of the opaque areas of an image; None if they are shades or patches, as in a picture."""
     opaque = _find_opaque(image)
     colors = image.rgb
     if len(all_colors := list_colors(colors[opaque])) == 1:  # even if it is too thin for an area
@@ -117,7 +118,7 @@ def _list_paints(image: MaskImage) -> set[tuple[int, ...]] | None:
     if image.is_lossy or areas.sum() < _MIN_FLAT * opaque.sum():
         return None
     paints = list_colors(colors[areas])
-    return None if are_shades(paints) else {tuple(paint) for paint in paints.tolist()}
+    return None if are_shades(paints) or is_patchwork(colors, opaque) else {tuple(paint) for paint in paints.tolist()}
 
 
 def _is_on_black(image: MaskImage) -> bool:
