@@ -9,6 +9,7 @@ person gives that frame's mask with this region put right. The person stops once
     flawed    percent of the frames with a wrong region that holds a disc of 1.5 % of the diagonal
     harmed    frames that a correction has made worse by more than a point of J, for each correction
     worse     percent of the corrections after which the sequence's mean J is lower by more than 0.1
+    gaps      frames that keep a flaw between two that a correction has rid of it, in all corrections
     seconds   processor time of a correction, without outputs; the networks are loaded in the first sequence
 """
 
@@ -18,6 +19,7 @@ import tempfile
 import time
 import warnings
 from collections.abc import Iterator, Sequence
+from itertools import pairwise
 from pathlib import Path
 from statistics import fmean, median
 from typing import NamedTuple
@@ -27,6 +29,7 @@ import numpy as np
 
 from isomer import Session
 from isomer.corrections.applying import CorrectionWarning
+from isomer.corrections.parts import grow
 from isomer.datasets.layouts import find_frame_folders, find_mask_files
 from isomer.masks import Mask, create_disc, touched_regions
 from isomer.media import FrameSource, open_frames
@@ -34,6 +37,7 @@ from isomer.media.annotations.rle import encode_rle
 from isomer.media.images.files import read_gray
 from isomer.media.reading.sampling import select_frames
 from isomer.objects.corrections import Correction
+from isomer.objects.geometry import remove_thin
 from isomer.options import VideoOptions
 from isomer.pipeline import create_results, read_results
 from isomer.storage import Results
@@ -53,6 +57,7 @@ SEQUENCES = [
 _FRAMES = 40
 _FLAW_RADIUS = 0.0075  # as a fraction of the frame's diagonal
 _SAME_PLACE = 8  # pixels around a click in which the person does not click again
+_MIN_MENDED = 30  # pixels from which on a frame has lost a flaw, or kept it
 
 
 class Flaw(NamedTuple):
@@ -71,6 +76,7 @@ class Outcome(NamedTuple):
     flawed: tuple[float, float]
     gains: list[np.ndarray]  # of J in each frame, by each correction
     seconds: list[float]  # of each correction
+    gaps: int
 
 
 def measure_depth(region: Mask) -> np.ndarray:
@@ -103,6 +109,22 @@ def measure_flawed(masks: Sequence[Mask], truth: Sequence[Mask]) -> float:
     return 100 * len({flaw.frame for _, flaw in list_flaws(masks, truth)}) / len(masks)
 
 
+def count_gaps(before: Sequence[Mask], after: Sequence[Mask], truth: Sequence[Mask]) -> int:
+    """Return the number of frames that keep a flaw, although the nearest changed frames on both sides lose it there."""
+    mended = [
+        remove_thin((old != true) & (new == true), 3) for old, new, true in zip(before, after, truth, strict=True)
+    ]
+    areas = [np.count_nonzero(pixels) for pixels in mended]
+    gaps = 0
+    for first, last in pairwise(frame for frame, area in enumerate(areas) if area >= _MIN_MENDED):
+        place = grow(mended[first], _SAME_PLACE / 2) & grow(mended[last], _SAME_PLACE / 2)
+        for frame in range(first + 1, last):
+            is_kept = (after[frame] != truth[frame]) & (truth[frame] == truth[first][mended[first]][0])
+            kept = np.count_nonzero(remove_thin(is_kept, 3) & place)
+            gaps += kept >= max(_MIN_MENDED, min(areas[first], areas[last]) / 2)
+    return gaps
+
+
 def mark_flaw(flaw: Flaw, mask: Mask, true: Mask, paints: bool) -> Correction:
     """Return the person's correction of a flaw, given the masks of its frame."""
     if not paints:
@@ -122,7 +144,7 @@ def mend(frames: FrameSource, results: Results, truth: Sequence[Mask], rounds: i
         return [frame.mask() for frame in read_results(frames, results, VideoOptions(), keeps_network=True)]
 
     first = masks = read_masks()
-    tried, gains, seconds = list[Flaw](), [], []
+    tried, gains, seconds, gaps = list[Flaw](), [], [], 0
     with Session(frames, results) as session, warnings.catch_warnings():
         warnings.simplefilter("ignore", CorrectionWarning)
         while len(tried) < rounds and (flaws := list(list_flaws(masks, truth, tried))):
@@ -134,8 +156,9 @@ def mend(frames: FrameSource, results: Results, truth: Sequence[Mask], rounds: i
             seconds.append(time.process_time() - start)
             before, masks = masks, read_masks()
             gains.append(measure_j(masks, truth) - measure_j(before, truth))
+            gaps += count_gaps(before, masks, truth)
     j = measure_j(first, truth).mean(), measure_j(masks, truth).mean()
-    return Outcome(j, (measure_flawed(first, truth), measure_flawed(masks, truth)), gains, seconds)
+    return Outcome(j, (measure_flawed(first, truth), measure_flawed(masks, truth)), gains, seconds, gaps)
 
 
 def mend_dataset(
@@ -162,6 +185,7 @@ def summarize(outcomes: Sequence[Outcome]) -> dict[str, float]:
         "flawed": fmean(outcome.flawed[1] for outcome in outcomes),
         "harmed": fmean(np.count_nonzero(gain < -1) for gain in gains),
         "worse": 100 * fmean(gain.mean() < -0.1 for gain in gains),
+        "gaps": sum(outcome.gaps for outcome in outcomes),
     }
 
 
@@ -171,7 +195,7 @@ def format_row(name: str, outcomes: Sequence[Outcome]) -> str:
     j, flawed = fmean(outcome.j[0] for outcome in outcomes), fmean(outcome.flawed[0] for outcome in outcomes)
     return (
         f"| {name} | {len(seconds)} | {j:.1f} to {scores['J']:.1f} | {flawed:.0f} to {scores['flawed']:.0f} "
-        f"| {scores['harmed']:.2f} | {scores['worse']:.1f} | {median(seconds or [0]):.1f} |"
+        f"| {scores['harmed']:.2f} | {scores['worse']:.1f} | {scores['gaps']} | {median(seconds or [0]):.1f} |"
     )
 
 
@@ -186,7 +210,7 @@ def main() -> None:
     parser.add_argument("--first-runs", type=Path, metavar="FOLDER", help="keep the automatic masks here")
     arguments = parser.parse_args()
     names = sorted(find_mask_files(arguments.dataset)) if arguments.all else arguments.sequences
-    print("| | corrections | J | flawed | harmed | worse | seconds |\n|" + " --- |" * 7)
+    print("| | corrections | J | flawed | harmed | worse | gaps | seconds |\n|" + " --- |" * 8)
     with tempfile.TemporaryDirectory() as temporary:
         first_runs, outcomes = arguments.first_runs or Path(temporary), []
         mended = mend_dataset(arguments.dataset, names, first_runs, arguments.rounds, arguments.paint)

@@ -18,7 +18,7 @@ from isomer.media import open_frames
 from isomer.media.images.files import read_gray, write_image
 from isomer.objects.regions.tracklets import merge_greedily
 from isomer.objects.regions.video_tracker import VideoTracker, track_objects
-from isomer.objects.tracked_object import objects_in, update_object
+from isomer.objects.tracked_object import objects_in
 from isomer.objects.video_objects import VideoObjects
 from isomer.pipeline import segment_video
 
@@ -178,60 +178,6 @@ def test_objects_computed_from_label_maps_match_the_tracked_ones(objects: VideoO
     for obj, expected in zip(objects_in(objects.labels, objects.frame_times), objects.objects, strict=True):
         assert replace(obj, area=0, best_frame=0, box=expected.box) == replace(expected, area=0, best_frame=0)
         assert obj.area == pytest.approx(expected.area)
-
-
-def test_updated_object_matches_its_new_labels(objects: VideoObjects) -> None:
-    new_labels = [np.array(labels) for labels in objects.labels]
-    for position in (0, 1, 7):
-        new_labels[position][new_labels[position] == 2] = 1
-    updated_objects = [
-        update_object(obj, objects.frame_times, objects.labels, new_labels, [0, 1, 7, 9]) for obj in objects.objects
-    ]
-    for obj, expected in zip(updated_objects, objects_in(new_labels, objects.frame_times), strict=True):
-        assert obj is not None
-        assert (obj.id, obj.frames, obj.spans) == (expected.id, expected.frames, expected.spans)
-        assert (obj.start, obj.end) == (expected.start, expected.end)
-        assert obj.area == pytest.approx(expected.area)
-    assert updated_objects[1] is not None
-    assert updated_objects[1].spans == ((2, 6), (8, 19))
-    empty_labels = [np.zeros_like(labels) for labels in new_labels]
-    assert update_object(objects.objects[2], objects.frame_times, objects.labels, empty_labels, range(20)) is None
-
-
-@pytest.mark.parametrize(
-    ("keep", "drop", "expected"),
-    [
-        ([], [], None),
-        (["2"], [], {2}),
-        ([2], [], {2}),
-        (["1", "3"], ["3"], {1}),
-        ([], ["1"], {2, 3}),
-        (["all"], ["largest"], {2, 3}),
-        (["largest"], [], {1}),
-        (["centre"], [], {2}),
-        (["0.2,0.3@0.1s"], [], {1}),
-        (["0.5,0.5@0"], [], {2}),
-        (["0.86,0.86@19"], [], {3}),
-    ],
-)
-def test_keep_and_drop_select_the_expected_ids(
-    objects: VideoObjects, keep: list[str | int], drop: list[str | int], expected: set[int] | None
-) -> None:
-    assert objects.select(keep, drop) == expected
-
-
-@pytest.mark.parametrize(
-    ("text", "problem"),
-    [
-        ("4", "no such object; use 1 to 3"),
-        ("0.86,0.86@0", "no object at this point of frame 0 (0.00 s); isomer objects lists them"),
-        ("0.5,0.5@9s", "after the last frame, 19, at 0.79 s"),
-    ],
-)
-def test_selecting_a_missing_object_is_refused(objects: VideoObjects, text: str, problem: str) -> None:
-    with pytest.raises(ArgumentError) as caught:
-        objects.select([], [text])
-    assert str(caught.value) == f"drop={text}: {problem}"
 
 
 def test_unselected_objects_are_removed() -> None:

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 
 import numpy as np
 
-from isomer.corrections.drawing import create_patch, draw_nothing, draw_target, give_id
+from isomer.corrections.drawing import create_patch, draw_nothing, draw_target, find_limbs, give_id
 from isomer.corrections.history import add_patch, begin_step, read_step
 from isomer.corrections.layers import SAME_OBJECT, Layers
 from isomer.corrections.marks import spare_marks
@@ -16,7 +16,7 @@ from isomer.corrections.parts import RIM, grow, split_flaws
 from isomer.corrections.target import Change, Target
 from isomer.corrections.workspace import Workspace
 from isomer.errors import InputError
-from isomer.masks import Mask, iou, to_logits
+from isomer.masks import Mask, iou, to_logits, touched_regions
 from isomer.media.labels import MAX_ID, LabelMap, object_ids, resize_labels
 from isomer.objects.corrections import Correction
 from isomer.objects.geometry import Point, cell_at, coverage, distance_to, draw_box, draw_points, remove_thin, subtract
@@ -47,8 +47,9 @@ def apply_correction(workspace: Workspace, correction: Correction, number: int) 
     with read_step(results, number):
         targets = reader.apply()
         step.targets = [target.to_dict() for target in targets]
-    before, after = seen.results.at_step(number - 1), seen.results.at_step(number)
-    if not targets and np.array_equal(after.maps[position], before.maps[position]):
+        before, after = (seen.results.at_step(each).maps[position] for each in (number - 1, number))
+        step.visible = {position} if targets or not np.array_equal(before, after) else set()
+    if not step.visible:
         warnings.warn(f"frame {correction.frame}: {_explain_nothing(correction)}", CorrectionWarning, stacklevel=3)
     return next((target.object_id for target in targets if target.change is not Change.REMOVE), 0)
 
@@ -206,6 +207,9 @@ class _CorrectionReader:
             return None
         change = Change.TAKE if self._takes else Change.REPLACE
         known_id = next(iter(list_covered(layers, mask) or list_covered(layers, inside)), 0)
+        if change is Change.REPLACE and not correction.remove:  # SAM 2 overlooks a dark arm, but the user has boxed it
+            limbs = find_limbs(layers.mask_of(known_id), mask)
+            mask |= limbs & ~touched_regions(limbs, ~inside)
         return Target(self._position, mask, change, self._choose_id(known_id), is_whole=True)
 
     # Strokes and masks
@@ -244,7 +248,8 @@ class _CorrectionReader:
         if own.any() and is_unchanged and not correction.object_id:
             erased |= others
             targets = self._list_painted(layers, labels, erased, recolored)
-        patch = create_patch(layers, added, erased, int(labels.max()))
+        seam = painted & grow(remove_thin(added, 2 * RIM), 2 * RIM)  # the old outline would show as a line
+        patch = create_patch(layers, added | seam, erased, int(labels.max()))
         is_labeled = (painted & ~layers.mask) | recolored
         self._store(patch._replace(ids=np.where(is_labeled, labels, patch.ids)))
         return targets

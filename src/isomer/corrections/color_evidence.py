@@ -12,6 +12,7 @@ from isomer.masks import Logits, Mask
 _LEVELS = 16  # of each channel in a histogram
 _UNSEEN = 2e-4  # share that a color gets although no pixel has it
 _EDGE = 40  # distance of two RGB colors from which on they are clearly different
+_CONTRAST, _MAX_GAIN = 200, 4  # levels that the colors of a close-up are stretched to, and by what factor at most
 _WEIGHT_FOR, _WEIGHT_AGAINST = 0.5, 2.0  # of a log ratio, as a logit; a missed pixel does less harm than a wrong one
 
 
@@ -33,6 +34,22 @@ class ColorModel:
         """Return the evidence that each pixel of an image belongs to the flaw, to be added to logits of some shape."""
         ratios = cv2.GaussianBlur(self._log_ratios[_find_bins(image, shape)], (0, 0), 1)
         return np.asarray(ratios * np.where(ratios > 0, _WEIGHT_FOR, _WEIGHT_AGAINST), np.float32)
+
+
+def compare_colors(image: NDArray[np.uint8], sample: Mask) -> NDArray[np.float32]:
+    """Return the distance in CIELAB of each pixel's color from that of some pixels."""
+    lab = cv2.cvtColor(image / np.float32(255), cv2.COLOR_RGB2Lab)
+    differences = cv2.GaussianBlur(lab, (0, 0), 0.7) - np.median(lab[sample], 0)
+    return np.asarray(np.linalg.norm(differences, axis=2), np.float32)
+
+
+def raise_contrast(image: NDArray[np.uint8], colors: NDArray[np.uint8]) -> NDArray[np.uint8]:
+    """Return an image in which some of its colors span most levels. SAM 2 overlooks the edges between dark things."""
+    darkest, brightest = np.percentile(colors, (1, 99))
+    gain = min(_CONTRAST / max(brightest - darkest, 1), _MAX_GAIN)
+    if gain <= 1:
+        return image
+    return np.asarray(cv2.addWeighted(image, gain, image, 0, 120 - gain * (darkest + brightest) / 2), np.uint8)
 
 
 def measure_edge(image: NDArray[np.uint8], part: Mask, changeable: Mask) -> float:
@@ -59,6 +76,7 @@ def _find_bins(image: NDArray[np.uint8], shape: tuple[int, ...]) -> NDArray[np.i
 def _count(bins: NDArray[np.intp]) -> NDArray[np.float64]:
     """Return the share of each color, which also counts for its neighbors."""
     counts = np.bincount(bins, minlength=_LEVELS**3).reshape((_LEVELS,) * 3).astype(float)
-    for axis in range(3):
-        counts = np.apply_along_axis(np.convolve, axis, counts, (0.25, 0.5, 0.25), "same")
+    spread = np.eye(_LEVELS) / 2 + (np.eye(_LEVELS, k=1) + np.eye(_LEVELS, k=-1)) / 4
+    for _ in range(3):
+        counts = np.tensordot(counts, spread, (0, 0))  # this turns the axes, so each has its turn
     return np.asarray(counts.ravel() / max(counts.sum(), 1) + _UNSEEN)

@@ -4,7 +4,7 @@ import cv2
 import numpy as np
 
 from isomer.corrections.layers import FAINT, Layers
-from isomer.corrections.parts import RIM, find_scraps, grow
+from isomer.corrections.parts import RIM, SCRAP, find_scraps, grow
 from isomer.corrections.target import Change, Target
 from isomer.flow.warp import resize_map
 from isomer.masks import Mask, Probability, label_mask, probability_to_uint8, touched_regions
@@ -19,7 +19,6 @@ _HALO = 12  # distance in pixels up to which the faint rim of a removed thing go
 _MIN_VALUE = 8  # of a plane, times 255; less changes nothing, so that a patch ends somewhere
 _MAX_VALUE = 254  # where a map goes from 0 to 255 at once, the edges keep its steps
 _SURE = np.float32(0.9)  # lowest probability in an added flaw
-_SCRAP = 0.1  # area below which what is left beside a thing belongs to it, as a fraction of the thing's
 
 _Pixels = Probability | Mask | None
 
@@ -37,7 +36,7 @@ def draw_flaw(layers: Layers, target: Target, flaw: Mask) -> Patch:
         seam = layers.main_mask & grow(flaw, 2 * RIM)  # the old outline would show as a line
         added = np.maximum(soften(flaw | seam), _SURE * flaw)  # a blur would leave a thin thing unsure
         return create_patch(layers, added=added, object_id=target.object_id)
-    scraps = find_scraps(layers.mask_of(layers.find_owner(flaw)) & ~flaw, flaw, _SCRAP * np.count_nonzero(flaw))
+    scraps = find_scraps(layers.mask_of(layers.find_owner(flaw)) & ~flaw, flaw, SCRAP * np.count_nonzero(flaw))
     return create_patch(layers, removed=_cover_removed(layers, flaw | scraps))
 
 
@@ -55,8 +54,13 @@ def draw_nothing(layers: Layers, target: Target) -> Patch:
     return create_patch(layers, removed=np.full(layers.shape, layers.probability.max() >= FAINT))
 
 
-def draw_object(layers: Layers, target: Target, probability: Probability, spared: Mask) -> Patch:
-    """Return the patch for a whole object that the tracker has found in a frame; `spared` has other objects."""
+def draw_object(
+    layers: Layers, target: Target, probability: Probability, spared: Mask, keeps_limbs: bool = False
+) -> Patch:
+    """Return the patch for a whole object that the tracker has found in a frame; `spared` has other objects.
+
+    If it `keeps_limbs`, an object that is replaced loses none of `find_limbs`.
+    """
     tracked = probability >= 0.5
     if target.change is Change.ADD:
         return create_patch(layers, added=probability, object_id=target.object_id)
@@ -64,6 +68,8 @@ def draw_object(layers: Layers, target: Target, probability: Probability, spared
         return give_id(create_patch(layers, added=probability), tracked, target.object_id)
     if target.change is Change.REPLACE:
         lost = layers.mask_of(target.object_id) & ~tracked & tracked.any()  # a hidden object leaves the frame alone
+        if keeps_limbs:
+            lost &= ~find_limbs(lost, tracked)
         removed = _cover_removed(layers, lost, tracked)
         return create_patch(layers, probability, np.minimum(removed, 1 - probability), target.object_id)
     claimed = claim_pixels(layers.mask & ~spared, tracked)
@@ -86,7 +92,14 @@ def claim_pixels(stored: Mask, tracked: Mask) -> Mask:
     """Return the pixels of a stored mask that belong to a tracked object, whose outline is never quite the same."""
     rest = subtract(stored, tracked)
     claimed = stored & ~rest
-    return claimed | find_scraps(rest, claimed, _SCRAP * np.count_nonzero(claimed))
+    return claimed | find_scraps(rest, claimed, SCRAP * np.count_nonzero(claimed))
+
+
+def find_limbs(stored: Mask, tracked: Mask) -> Mask:
+    """Return the small regions of a stored mask that a tracked object lacks, but that border on it."""
+    rest = subtract(stored, tracked)
+    limbs = find_scraps(rest, grow(tracked, RIM), SCRAP * np.count_nonzero(tracked))
+    return stored & ~tracked & (limbs | ~rest)
 
 
 def soften(mask: Mask) -> Probability:

@@ -1,34 +1,37 @@
-"""Follow a flaw from its corrected frame to the next ones, in a close-up of its own, for as long as it lasts."""
+"""Follow a flaw from its corrected frame to the next ones, in a close-up of its own, for as long as it lasts.
 
-import math
+A frame in which the flaw is in doubt waits for the next one that has it. Then it is judged again, from both sides.
+"""
+
 from collections.abc import Callable, Iterator
+from dataclasses import dataclass, replace
 from typing import NamedTuple
 
 import numpy as np
+from numpy.typing import NDArray
 
-from isomer.corrections.color_evidence import ColorModel
-from isomer.corrections.parts import RIM, grow, select_touching, surround
+from isomer.corrections.parts import RIM, grow, select_touching
 from isomer.corrections.rigid_shape import RigidShape
-from isomer.flow import DISFlow, Flow
+from isomer.corrections.witnesses import REACH, Mark, Memories, compare_pixels, memorize, weigh
+from isomer.flow import DISFlow
 from isomer.flow.cuts import is_repeated
-from isomer.flow.shot import Shot
-from isomer.flow.warp import carry_map
+from isomer.flow.warp import locate_sources, look_up
 from isomer.masks import Logits, Mask, Probability, iou
-from isomer.objects.geometry import coverage, depth_in, draw_box
-from isomer.objects.tracking.close_up import CERTAIN, CloseUp, Sought
-from isomer.runtime.networks.sam2 import SMALL_SIDE, Memory, Sam2
+from isomer.objects.geometry import coverage
+from isomer.objects.tracking.close_up import CloseUp
 
-_MARGIN = 10  # around a flaw in its close-up, as a multiple of half its thickness; so a thin one gets more pixels
-_MARGINS = 0.05, 0.1  # its limits, as fractions of the frame's diagonal
-_REACH = 0.02  # how far a flaw may spread from one frame to the next, as a fraction of the frame's diagonal
-_THING_WEIGHT = 0.3  # of the logits of the flaw as a thing, beside those of the corrected object
+_MAX_DENIAL = 4.0  # logit up to which SAM 2 counts against a pixel that has not changed
+_MARK_WEIGHT, _BEFORE_WEIGHT, _AFTER_WEIGHT = 3.0, 2.0, 3.0  # logits for looking as in these corrected frames
 _SURE = 1.0  # evidence in the core of a flaw, as a logit
 _RECOGNIZED = 2.5  # mean logit of the thing from which on a flaw is the one that the user has marked
 _MIN_SHARE = 0.3  # of a flaw that has to be its core, and that has to lie where it was expected
+_MIN_MENDED = 0.7  # fraction of the expected flaw that a frame has to mend, or else it is in doubt
 _MIN_GROWTH, _MAX_GROWTH = 0.1, 4.0  # area of a flaw, as a multiple of that in the corrected frame or the last
 _MIN_AREA = 40  # pixels from which on a flaw counts, however large it was there
+_MIN_VISIBLE = 9  # pixels of a flaw from which on mending it can be seen
 _SAME_SHAPE = 0.5  # IoU with the thing from which on a stroke keeps its shape
-_PATIENCE = 3  # frames in a row without the flaw, or without recognizing it, at which it has ended
+_MAX_DOUBTS = 3  # frames in a row with a flaw that is not recognized, at which it has ended
+_PATIENCE = 8  # frames in a row without the flaw at which it has ended; as many wait in doubt
 
 
 class StoredFrame(NamedTuple):
@@ -36,134 +39,188 @@ class StoredFrame(NamedTuple):
 
     mask: Mask
     changeable: Mask  # pixels that can be part of the flaw
+    conspicuous: Mask  # those of them whose change would be seen
     corrected: Mask  # pixels that earlier corrections have changed
 
 
-class _Memories(NamedTuple):
-    """What SAM 2 remembers of a frame, if anything."""
+class Finding(NamedTuple):
+    """The flaw in one frame."""
 
-    thing: Memory | None = None  # the flaw itself
-    corrected: Memory | None = None  # the object around it
+    position: int
+    flaw: Mask  # empty if the frame does not have it
+    shape: Probability | None  # the painted shape, if the flaw has that
+    is_visible: bool  # whether mending it can be seen
+
+
+class _Trail(NamedTuple):
+    """What one frame tells the next one."""
+
+    image: NDArray[np.uint8]
+    place: Mask  # where the flaw is, or would be
+    belief: Probability  # that a pixel shows what the last frame with the flaw had in it
+    marked: Mask  # where the marked pixels have moved
+    memories: Memories
+
+
+@dataclass
+class _Frame:
+    """A frame with what is known of its flaw so far."""
+
+    position: int
+    stored: StoredFrame
+    close_up: CloseUp
+    arrival: _Trail  # from the frame before
+    known: Logits  # evidence from pixels that look as in corrected frames
+    flaw: Mask
+    shape: Probability | None = None
+    mends: bool = False  # whether it has more of the flaw than faint specks
+    is_recognized: bool = False
+
+    @property
+    def is_in_doubt(self) -> bool:
+        """Whether it keeps much of what the frame before has lost."""
+        expected = self.arrival.place & self.stored.changeable
+        return bool(expected.any()) and coverage(grow(self.flaw, 1), expected) < _MIN_MENDED
 
 
 class FlawFollower:
-    """Finds a flaw again where the flow takes it. Only what differs from the stored mask with its sign counts.
-
-    There are three witnesses: SAM 2 tracks the corrected object, and the flaw as a thing of its own, and colors sharpen
-    both. The object tells best what is wrong. But only the thing tells whether that is still what the user has marked.
+    """Finds a flaw again on one side of its frame. Only what differs from the stored mask with its sign counts.
 
     Args:
-        sam: The network.
-        shot: The frames.
-        start: Position of the corrected frame.
-        flaw: Its changed pixels, of the shot's `map_shape`.
-        corrected: Its mask after the correction.
-        adds: Whether these pixels were added, and not removed.
-        is_stroke: Whether the user has painted them. Then they keep their shape, for as long as the thing does.
+        mark: The flaw.
+        read_stored: Returns the frame at a position.
+        keeps_shape: Whether it is painted, and keeps its shape for as long as its thing does.
+        partner: An earlier mark of the same flaw on this side. Up to there, the flaw cannot end.
     """
 
     def __init__(
-        self, sam: Sam2, shot: Shot, start: int, flaw: Mask, corrected: Mask, adds: bool, is_stroke: bool
+        self, mark: Mark, read_stored: Callable[[int], StoredFrame], keeps_shape: bool, partner: Mark | None = None
     ) -> None:
-        self._sam, self._shot, self._start, self._flaw, self._adds = sam, shot, start, flaw, adds
-        self._keeps_shape = adds and is_stroke
-        self._diagonal, self._area = math.hypot(*flaw.shape), int(np.count_nonzero(flaw))
-        self._margin = np.clip(_MARGIN * depth_in(flaw).max(), *np.multiply(_MARGINS, self._diagonal))
-        close_up = self._look(start, flaw)
-        others = draw_box(close_up.window, flaw.shape) & (corrected != adds)
-        self._colors = ColorModel(shot.image(start), [flaw], others)
-        # About something apart from it, the object tells nothing.
-        is_attached = (corrected & ~flaw & grow(flaw, _REACH * self._diagonal)).any()
-        self._first = _Memories(_memorize(close_up, flaw), _memorize(close_up, corrected) if is_attached else None)
+        self._mark, self._read_stored, self._partner = mark, read_stored, partner
+        self._reach, self._area = REACH * mark.diagonal, int(np.count_nonzero(mark.flaw))
+        self._rigid = RigidShape(mark.image, mark.flaw, round(self._reach)) if keeps_shape else None
+        self._flow = DISFlow("fast", short_side=256)
 
-    def follow(
-        self, positions: range, read_stored: Callable[[int], StoredFrame], is_patient: bool
-    ) -> Iterator[tuple[int, Mask, Probability | None]]:
-        """Yield the position of each frame, its flaw, which may be empty, and the painted shape if the flaw has that.
+    def follow(self, positions: range, is_patient: bool) -> Iterator[Finding]:
+        """Yield the flaw of each frame.
 
         Args:
             positions: The frames in order, from the neighbor of the corrected one outward.
-            read_stored: Returns the frame at a position.
             is_patient: Whether to go on to the last position, even if the flaw seems to have ended.
         """
-        dis, image = DISFlow("fast", short_side=256), self._shot.image(self._start)
-        rigid = RigidShape(image, self._flaw, round(_REACH * self._diagonal)) if self._keeps_shape else None
-        marked = place = flaw = self._flaw
-        recent, misses, doubts, shape = _Memories(), 0, 0, None
+        mark, waiting = self._mark, list[_Frame]()
+        trail = _Trail(mark.image, mark.flaw, mark.flaw.astype(np.float32), mark.flaw, Memories())
+        last, misses, doubts = None, 0, 0
         for position in positions:
-            last_image, image, stored = image, self._shot.image(position), read_stored(position)
-            if not is_repeated(last_image, image):
-                flow = dis.estimate(image, last_image)
-                marked, place = _carry(marked, flow), _carry(place, flow)
-                close_up = self._look(position, place)
-                thing, evidence = self._weigh(close_up, place, stored, recent)
-                shape = rigid.find(image) if rigid else None
-                if shape is not None and iou(shape > 0.5, thing > 0) > _SAME_SHAPE:
-                    place = shape > 0.5
-                    found = place & select_touching(place & stored.changeable, place, stored.mask, rim=1).any()
-                else:
-                    shape, found = None, self._find(evidence, self._colors.weigh(image, place.shape), place, stored)
-                flaw = found | self._sweep(marked & (evidence > 0), stored)
-                is_recognized = found.any() and (shape is not None or thing[found].mean() > _RECOGNIZED)
-                misses = 0 if flaw.any() else misses + 1
-                doubts = 0 if is_recognized else doubts + int((found & (stored.mask != self._adds)).any())
-                if max(misses, doubts) >= _PATIENCE and not is_patient:
-                    return
-                if found.any():
-                    # The stored mask may have a part of the thing by now, which it may lose again.
-                    place = found | ((thing > _RECOGNIZED) & grow(place, RIM))
-                    recent = recent._replace(thing=_memorize(close_up, place, self._first.thing))
-                if self._first.corrected:
-                    corrected = stored.mask | found if self._adds else stored.mask & ~found
-                    recent = recent._replace(corrected=_memorize(close_up, corrected, self._first.corrected))
-            yield position, flaw, shape if flaw.any() else None
+            if self._partner and position not in range(mark.position, self._partner.position, positions.step):
+                self._partner = None
+            if is_repeated(trail.image, image := mark.read_image(position)):
+                frame = replace(last, position=position) if last else self._repeat_mark(position, trail)
+            else:
+                frame, trail = self._visit(position, self._carry(trail, image))
+                misses = 0 if frame.flaw.any() else misses + 1
+                doubts = 0 if frame.is_recognized else doubts + frame.mends
+            if (misses >= _PATIENCE or doubts >= _MAX_DOUBTS) and not (is_patient or self._partner):
+                break
+            last = frame
+            if frame.mends:
+                self._look_back(waiting, trail)
+            waiting.append(frame)
+            waiting_count = int(frame.is_in_doubt) if frame.mends else _PATIENCE
+            while len(waiting) > waiting_count:
+                yield _finish(waiting.pop(0))
+        yield from map(_finish, waiting)
 
-    def _weigh(self, close_up: CloseUp, place: Mask, stored: StoredFrame, recent: _Memories) -> tuple[Logits, Logits]:
-        """Return SAM 2's logits of the flaw as a thing, and all its evidence that a pixel is wrong."""
-        expected = place, stored.mask | place if self._adds else stored.mask & ~place
-        sought = [
-            Sought([first], [last] if last else [], mask)
-            for first, last, mask in zip(self._first, recent, expected, strict=True)
-            if first
-        ]
-        found, nothing = close_up.find_all(sought), np.full(place.shape, -CERTAIN, np.float32)
-        thing = found[0].logits if found[0] else nothing
-        if len(found) == 1:
-            return thing, thing
-        if found[1] is None:
-            return thing, nothing
-        wrong = found[1].logits if self._adds else -found[1].logits
-        evidence = np.where(draw_box(close_up.window, place.shape), wrong + _THING_WEIGHT * thing, nothing)
+    def _repeat_mark(self, position: int, trail: _Trail) -> _Frame:
+        """Return a frame that shows the same as the marked one."""
+        mark, known = self._mark, np.zeros_like(trail.belief)
+        return _Frame(position, self._read_stored(position), mark.close_up, trail, known, mark.flaw, mends=True)
+
+    def _carry(self, trail: _Trail, image: NDArray[np.uint8]) -> _Trail:
+        """Return a trail as it lies in the next image."""
+        sources = locate_sources(self._flow.estimate(image, trail.image), trail.place.shape)
+
+        def move(mask: Mask) -> Mask:
+            moved = look_up(mask.astype(np.float32), sources) > 0.5
+            return moved if moved.any() else mask
+
+        belief = compare_pixels(look_up(trail.belief, sources), look_up(trail.image, sources), image)
+        return _Trail(image, move(trail.place), belief, move(trail.marked), trail.memories)
+
+    def _visit(self, position: int, arrival: _Trail) -> tuple[_Frame, _Trail]:
+        """Return a frame as the marks and the frames before show it, and its trail."""
+        mark, partner, stored = self._mark, self._partner, self._read_stored(position)
+        at_rest = mark.find_at_rest(arrival.image)
+        if partner:
+            at_rest = np.maximum(at_rest, partner.find_at_rest(arrival.image))
+        if at_rest.sum() > max(self._area / 2, 2 * arrival.belief.sum()):  # something has passed it, and taken the flow
+            arrival = arrival._replace(place=at_rest > 0)
+        place, close_up = arrival.place, mark.look(position, arrival.place)
+        known = _MARK_WEIGHT * at_rest + _BEFORE_WEIGHT * arrival.belief
+        frame = _Frame(position, stored, close_up, arrival, known, np.zeros_like(place))
+        thing, evidence = self._weigh(frame, [arrival.memories, partner.memories if partner else Memories()], place)
+
+        shape = self._rigid.find(arrival.image) if self._rigid else None
+        if shape is not None and iou(shape > 0.5, thing > 0) > _SAME_SHAPE:
+            frame.shape, place = shape, shape > 0.5
+            found = place & select_touching(place & stored.changeable, place, stored.mask, rim=1).any()
+        else:
+            found = self._find(frame, evidence, place)
+        frame.flaw = found | self._sweep(arrival.marked & (evidence > 0), stored)
+        frame.mends = bool((found & (stored.mask != mark.adds)).any())
+
+        trail, memories = arrival, arrival.memories
+        if found.any():
+            frame.is_recognized = (
+                frame.shape is not None or (thing + 2 * _MARK_WEIGHT * at_rest)[found].mean() > _RECOGNIZED
+            )
+            # The stored mask may have a part of the thing by now, which it may lose again.
+            place = found | ((thing > _RECOGNIZED) & grow(place, RIM))
+            memories = memories._replace(thing=memorize(close_up, place, mark.memories.thing))
+            trail = trail._replace(place=place, belief=place.astype(np.float32))
+        if mark.memories.corrected:
+            corrected = stored.mask | found if mark.adds else stored.mask & ~found
+            memories = memories._replace(corrected=memorize(close_up, corrected, mark.memories.corrected))
+        return frame, trail._replace(memories=memories)
+
+    def _look_back(self, waiting: list[_Frame], trail: _Trail) -> None:
+        """Add to the flaws of some frames what they have in common with the frames before and the one after them."""
+        for frame in reversed(waiting):
+            trail = self._carry(trail, frame.arrival.image)
+            place = frame.arrival.place | trail.place
+            if frame.shape is not None or coverage(frame.flaw | ~frame.stored.changeable, place) > _MIN_MENDED:
+                continue
+            frame.known = frame.known + _AFTER_WEIGHT * trail.belief
+            _, evidence = self._weigh(frame, [trail.memories, waiting[0].arrival.memories], place)
+            frame.flaw = frame.flaw | self._find(frame, evidence, place, is_between=True)
+
+    def _weigh(self, frame: _Frame, others: list[Memories], place: Mask) -> tuple[Logits, Logits]:
+        """Return the logits of the flaw as a thing, and the evidence that a pixel is wrong."""
+        thing, evidence = weigh(frame.close_up, self._mark, others, place, frame.stored.mask)
+        evidence = np.where(frame.known > 0, np.maximum(evidence, -_MAX_DENIAL) + frame.known, evidence)
         # In the object, SAM 2 overlooks the thin things that users add. Only the marked thing takes a correction back.
-        return thing, np.where(stored.corrected, np.minimum(evidence, thing), evidence)
+        return thing, np.where(frame.stored.corrected, np.minimum(evidence, thing), evidence)
 
-    def _find(self, logits: Logits, colors: Logits, place: Mask, stored: StoredFrame) -> Mask:
+    def _find(self, frame: _Frame, logits: Logits, place: Mask, is_between: bool = False) -> Mask:
         """Return the flaw of a frame, given the evidence and where it is expected; nothing if that is in doubt."""
-        evidence, near = logits + colors, grow(place, RIM)
+        colors = self._mark.colors.weigh(frame.arrival.image, place.shape)
+        evidence, near, stored = logits + colors, grow(place, RIM), frame.stored
         differs = (evidence > 0) & stored.changeable
         touching = select_touching(differs, near, stored.mask & ~differs, rim=1)
-        flaw = touching & grow(place, _REACH * self._diagonal)
+        flaw = touching & grow(place, self._reach)
         area, core = np.count_nonzero(flaw), np.count_nonzero(flaw & (evidence > _SURE))
         is_sure = core >= max(min(_MIN_GROWTH * self._area, _MIN_AREA), _MIN_SHARE * area) and colors[flaw].mean() > 0
-        max_area = _MAX_GROWTH * max(self._area, int(place.sum()))
-        has_spread = coverage(near, touching) < _MIN_SHARE or area > max_area
-        return flaw if is_sure and not has_spread else np.zeros_like(flaw)
+        has_spread = coverage(near, touching) < _MIN_SHARE or area > _MAX_GROWTH * max(self._area, int(place.sum()))
+        if is_sure and not has_spread:
+            return flaw
+        return flaw & (near if is_between else frame.known > _MAX_DENIAL)
 
     def _sweep(self, background: Mask, stored: StoredFrame) -> Mask:
         """Return the background of a removal if it has faint specks, which are too small to be found as a flaw."""
         apart = background & ~grow(stored.mask, 2 * RIM)
-        return apart & (not self._adds and (apart & stored.changeable).any())
-
-    def _look(self, position: int, place: Mask) -> CloseUp:
-        return CloseUp(
-            self._sam, self._shot.image(position), surround(place, float(self._margin)), place.shape, SMALL_SIDE
-        )
+        return apart & (not self._mark.adds and (apart & stored.changeable).any())
 
 
-def _carry(mask: Mask, flow: Flow) -> Mask:
-    carried = carry_map(mask.astype(np.float32), flow) > 0.5
-    return carried if carried.any() else mask
-
-
-def _memorize(close_up: CloseUp, mask: Mask, first: Memory | None = None) -> Memory:
-    return close_up.memorize(np.where(mask, CERTAIN, -CERTAIN).astype(np.float32), first)
+def _finish(frame: _Frame) -> Finding:
+    is_visible = np.count_nonzero(frame.flaw & frame.stored.conspicuous) >= _MIN_VISIBLE
+    return Finding(frame.position, frame.flaw, frame.shape if frame.flaw.any() else None, bool(is_visible))

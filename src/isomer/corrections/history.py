@@ -8,11 +8,11 @@ from dataclasses import replace
 import cv2
 import numpy as np
 
+from isomer.corrections.describing import describe_steps
 from isomer.errors import InputError
 from isomer.media.frame import find_runs
 from isomer.media.labels import resize_labels
 from isomer.objects.corrections import Correction
-from isomer.objects.tracked_object import objects_in, update_objects
 from isomer.storage.patch import Patch
 from isomer.storage.results import Results
 from isomer.storage.step import Step
@@ -57,20 +57,7 @@ def add_patch(results: Results, number: int, position: int, patch: Patch) -> Non
 
 def commit_steps(results: Results) -> None:
     """Describe the objects again wherever labels have changed, and store the steps."""
-    times = results.frame_times
-    for number, step in enumerate(results.steps):
-        if step.is_described:
-            continue
-        after = results.at_step(number)
-        if step.correction:
-            before = results.at_step(number - 1)
-            # The corrected frame comes first, as the best frame of a new object.
-            corrected = results.position_of(step.correction.frame)
-            positions = sorted(results.changed_positions(number), key=corrected.__ne__)
-            step.objects = update_objects(before.steps[-1].objects, times, before.labels, after.labels, positions)
-        else:
-            step.objects = objects_in(after.labels, times)
-        step.is_described = True
+    describe_steps(results)
     results.store_steps()
 
 
@@ -139,6 +126,7 @@ def limit_step(results: Results, number: int, start: int | None, end: int | None
     for position in results.changed_positions(number):
         if not kept.includes(indices[position]):
             results.store_patch(number, position, None)
+            step.visible = step.visible and step.visible - {position}
     commit_steps(results)
 
 
@@ -199,10 +187,16 @@ def check_number(number: int, count: int) -> None:
         raise InputError(f"correction {number}: no such correction; {remedy}")
 
 
+def list_visible_changes(results: Results, number: int) -> list[int]:
+    """Return the positions of the frames that a correction has changed so that it can be seen."""
+    visible = results.steps[number].visible
+    return [position for position in results.changed_positions(number) if visible is None or position in visible]
+
+
 def list_changed_frames(results: Results, number: int) -> list[tuple[int, int]]:
-    """Return the first and the last index of each run of frames that a correction has changed."""
+    """Return the first and the last index of each run of frames that a correction has visibly changed."""
     check_number(number, len(results.corrections))
-    runs = find_runs(results.changed_positions(number))
+    runs = find_runs(list_visible_changes(results, number))
     return [(results.frame_times[first].index, results.frame_times[last].index) for first, last in runs]
 
 

@@ -9,9 +9,10 @@ from isomer.flow.warp import resize_map
 from isomer.masks import Mask, Probability, probability_from_uint8
 from isomer.media import LabelMap
 from isomer.media.labels import extend_labels, object_ids, resize_labels
-from isomer.objects.geometry import coverage
+from isomer.objects.geometry import coverage, remove_thin
 from isomer.objects.rules import RULES
 from isomer.storage import Results
+from isomer.storage.patch import Patch
 
 FAINT = 0.05
 """Probability from which on a leftover can be seen, and so removed."""
@@ -77,6 +78,13 @@ class Layers:
         counts = np.bincount(self.owners[self.mask & area], minlength=1)
         counts[0] = 0
         return int(counts.argmax())
+
+    def is_changed_by(self, patch: Patch) -> bool:
+        """Return whether a patch does more to the masks or their IDs than to shift an outline by a pixel."""
+        added, removed = (resize_labels(plane, self.shape) > 127 for plane in (patch.added, patch.removed))
+        ids = resize_labels(patch.ids, self.shape)
+        changed = (added & ~self.main_mask) | (removed & self.mask) | ((ids > 0) & (ids != self.owners))
+        return bool(remove_thin(changed, 3).any())
 
     def show(self, alpha: Probability, adds: bool) -> None:
         """Take in the edges of an output. What either they or the map lack can be added, what either has removed."""

@@ -3,7 +3,7 @@
 import numpy as np
 
 from isomer.media.labels import resize_labels
-from isomer.objects.geometry import draw_points
+from isomer.objects.geometry import draw_points, remove_thin
 from isomer.storage import Results
 from isomer.storage.patch import Patch
 
@@ -22,12 +22,11 @@ def spare_marks(patch: Patch, results: Results, position: int, is_followed: bool
         if correction.frame != results.frame_times[position].index:
             continue
         is_binding = correction.brush or (is_followed and correction.changes_frame)
-        if is_followed and correction.mask:
-            values = resize_labels(results.at_step(number).maps[position], shape)
-            marks[:] = np.where(values >= 255 * results.threshold, _INSIDE, _OUTSIDE)
-        elif is_binding and (earlier := results.read_patch(number, position)):
-            marks[resize_labels(earlier.added, shape) > 127] = _INSIDE
-            marks[resize_labels(earlier.removed, shape) > 127] = _OUTSIDE
+        if is_binding and (earlier := results.read_patch(number, position)):
+            for plane, mark in (earlier.added, _INSIDE), (earlier.removed, _OUTSIDE):
+                changed = resize_labels(plane, shape) > 127
+                # A mask also shifts the outlines that it only repeats.
+                marks[remove_thin(changed, 3) if correction.mask else changed] = mark
         if correction.select:  # its point only says which object is meant
             continue
         for points, mark in (correction.add, _INSIDE), (correction.remove, _OUTSIDE):

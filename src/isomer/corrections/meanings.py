@@ -1,22 +1,16 @@
-"""What a click may mean: a flaw at its point, or a whole object.
-
-One point tells SAM 2 little, and its answers range from a button to the whole background. So it is asked in close-ups
-of several sizes, and the first meaning is the one on which the plausible answers agree most.
-"""
+"""What a click may mean: a flaw at its point, or a whole object."""
 
 import math
-from collections.abc import Iterator
 from functools import cached_property
 from typing import NamedTuple
 
 import numpy as np
 
-from isomer.corrections.color_evidence import ColorModel, measure_edge
+from isomer.corrections.flaws import SPOT, FlawSearch
 from isomer.corrections.layers import FAINT, SAME_OBJECT, Layers
 from isomer.corrections.object_tracker import WholeObjectTracker
-from isomer.corrections.parts import RIM, grow, select_touching, surround
-from isomer.masks import Logits, Mask, find_window, iou, touched_regions
-from isomer.media.images.resize import downscale
+from isomer.corrections.parts import RIM, grow
+from isomer.masks import Mask, iou, touched_regions
 from isomer.objects.geometry import (
     Point,
     cell_at,
@@ -24,24 +18,16 @@ from isomer.objects.geometry import (
     coverage,
     depth_in,
     distance_to,
-    draw_box,
     draw_points,
     spread_points,
 )
 from isomer.objects.rules import RULES
 from isomer.objects.tracking.close_up import CloseUp, prefer_large
 from isomer.objects.tracking.wholes import Proposals, select_likely
-from isomer.runtime.networks.sam2 import SMALL_SIDE, Sam2
+from isomer.runtime.networks.sam2 import Sam2
 
-_VIEWS = 0.06, 0.125, 0.275  # half the sides of the close-ups, as fractions of the frame's diagonal
-_AWAY = 0.035  # distance from the click at which the object is taken to be right, in the same unit
-_SPOT = 4  # pixels by which a click may miss a flaw, and that it changes if SAM 2 finds nothing there
-# Terms of an answer's plausibility: how central the click is in it, how sure SAM 2 is of its outline, how much of that
-# is an edge of colors, the logarithm of its area, and whether its close-up cuts it off
-_CENTRAL_WEIGHT, _SURE_WEIGHT, _EDGE_WEIGHT, _AREA_WEIGHT, _CUT_WEIGHT = 3.0, 1.5, 6.0, -1.2, -3.0
-_COLOR_WEIGHT = 0.5  # of the evidence of colors, which one point gives less surely than a corrected flaw
+_BESIDE = 0.035  # distance up to which a whole may be a piece of another object, as a fraction of the frame's diagonal
 _SAME_MEANING = 0.6  # IoU from which on two answers are one meaning
-_MAX_PARTS = 4  # meanings that are offered beside the whole objects
 _MAX_CONTACT = 0.15  # fraction of its outline with which an object of its own may border on others
 _MIN_QUALITY = 0.75  # SAM 2's estimate of the IoU that a whole needs to come before the flaws
 _MIN_DEPTH = 0.25  # of a point that is well inside an object, as a fraction of the largest distance from its outline
@@ -52,11 +38,6 @@ class Meaning(NamedTuple):
 
     mask: Mask
     is_whole: bool
-
-
-class _Answer(NamedTuple):
-    mask: Mask
-    plausibility: float
 
 
 class Click:
@@ -155,7 +136,7 @@ class Click:
 
     def _joins(self, others: Mask, whole: Mask) -> bool:
         """Whether SAM 2 counts a whole to the object beside it, as it does with the half of a horse behind a post."""
-        beside = touched_regions(others, grow(whole, _AWAY * self._diagonal))
+        beside = touched_regions(others, grow(whole, _BESIDE * self._diagonal))
         answers = self._wide_view.decode(spread_points(beside, 3)) if beside.any() else []
         return any(coverage(answer.mask, whole) > 0.5 for answer in answers)
 
@@ -167,69 +148,13 @@ class Click:
             changeable = ~layers.main_mask
         else:  # a flaw of the solid mask does not spread along the faint rim of the rest
             changeable = layers.mask if layers.mask[self._cell] else layers.probability >= FAINT
-        if not (near := grow(self._spot, _SPOT) & changeable).any():
+        if not (near := grow(self._spot, SPOT) & changeable).any():
             return []
-        spot = self._spot if changeable[self._cell] else near
-        if not (answers := [answer for view in _VIEWS for answer in self._ask(view, spot, changeable)]):
-            return [Meaning(near, False)] if changeable[self._cell] or not self._adds else []
-        return _select_different([Meaning(mask, False) for mask in _rank_by_agreement(answers, spot)])[:_MAX_PARTS]
-
-    def _ask(self, view: float, spot: Mask, changeable: Mask) -> Iterator[_Answer]:
-        """Yield SAM 2's answers in one close-up: the thing at the point, and what the object gains or loses by it."""
-        shape, point, adds = spot.shape, self._point, self._adds
-        window = surround(self._spot, view * self._diagonal)
-        close_up = CloseUp(self._sam, self._tracker.shot.image(self._position), window, shape, SMALL_SIDE)
-        inside = draw_box(window, shape)
-        shown = self._layers.main_mask if adds else self._layers.mask
-        right = inside & ~grow(self._spot, _AWAY * self._diagonal)
-        on_object = spread_points(shown & right, 3)
-        wanted: list[Logits] = [candidate.logits for candidate in close_up.decode([point], on_object)]
-        if on_object and adds:
-            wanted += [candidate.logits for candidate in close_up.decode([point, *on_object])]
-        elif on_object:
-            wanted += [-candidate.logits for candidate in close_up.decode(on_object, [point])]
-        near = find_window(inside)
-        changeable, spot = changeable[near], spot[near]
-        row, column = self._cell[0] - near[0].start, self._cell[1] - near[1].start
-        border = grow(~inside, RIM + 1)[near]
-        # What is missing has the colors of the object, and what is too much those of the background or of the point.
-        image = downscale(self._tracker.shot.image(self._position), (shape[1], shape[0]))[near]
-        like, unlike = [(shown == adds)[near], grow(spot, _SPOT) & changeable], (right & (shown != adds))[near]
-        colors = _COLOR_WEIGHT * ColorModel(image, like, unlike).weigh(image, spot.shape)
-        for logits in (each[near] + colors for each in wanted):
-            differs = (logits > 0) & changeable
-            part = select_touching(differs, spot, shown[near] & ~differs)
-            if not part.any():
-                continue
-            depth, area = depth_in(part), np.count_nonzero(part)
-            undecided = (logits > -1) & changeable & grow(part, 2 * RIM)
-            plausibility = (
-                _CENTRAL_WEIGHT * depth[row, column] / depth.max()
-                + _SURE_WEIGHT * coverage(part & (logits > 1), undecided)
-                + _EDGE_WEIGHT * measure_edge(image, part, changeable)
-                + _AREA_WEIGHT * math.log(area)
-                + _CUT_WEIGHT * (part & border).any()
-            )
-            mask = np.zeros(shape, bool)
-            mask[near] = part
-            yield _Answer(mask, float(plausibility))
-
-
-def _rank_by_agreement(answers: list[_Answer], spot: Mask) -> list[Mask]:
-    """Return the masks of answers by their mean IoU with all, in which the plausible ones count more.
-
-    Before them comes the part of the first one that has the majority.
-    """
-    near = find_window(np.any([answer.mask for answer in answers], 0))
-    pixels = np.array([answer.mask[near].ravel() for answer in answers], np.float32)
-    weights = np.exp([answer.plausibility for answer in answers])
-    common, areas = pixels @ pixels.T, pixels.sum(1)
-    overlaps = common / (areas[:, None] + areas - common)
-    ranked = [answers[number].mask for number in np.argsort(-(overlaps @ weights), kind="stable")]
-    agreed = ranked[0].copy()
-    agreed[near] &= (weights @ pixels >= weights.sum() / 2).reshape(agreed[near].shape)
-    agreed = touched_regions(agreed, spot)
-    return [agreed, *ranked] if agreed.any() else ranked
+        shown = layers.main_mask if self._adds else layers.mask
+        search = FlawSearch(self._tracker.shot.image(self._position), shown, changeable, self._point, self._adds)
+        if flaws := search.rank(search.propose(self._sam)):
+            return [Meaning(mask, False) for mask in flaws]
+        return [Meaning(near, False)] if changeable[self._cell] or not self._adds else []
 
 
 def _select_different(meanings: list[Meaning]) -> list[Meaning]:

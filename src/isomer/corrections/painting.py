@@ -8,13 +8,15 @@ import numpy as np
 from numpy.typing import NDArray
 
 from isomer.corrections.parts import RIM, grow
-from isomer.masks import Mask
+from isomer.masks import Mask, find_outline
 from isomer.media.annotations.rle import decode_rle
 from isomer.media.labels import resize_labels
 from isomer.objects.corrections import Correction, Stroke
 from isomer.objects.geometry import remove_thin
 
 _SHIFT = 4  # binary places of the points of a stroke
+_WAVERING = 1.0  # distance of two outlines of one thing, in pixels of the map
+_SOFTNESS = 0.7  # deviation of the blur of a painted outline, in pixels of the frame
 
 
 def is_painted(correction: Correction) -> bool:
@@ -66,10 +68,15 @@ def paint_alpha(alpha: NDArray[np.uint8], correction: Correction, shown: Mask) -
         return np.minimum(alpha, 255 - covered) if stroke.erase else np.maximum(alpha, covered)
     exempt = _enlarge(grow(remove_thin(coarse != shown, 3), 3 * RIM), alpha.shape)
     mask = read_painted(correction, alpha.shape)
-    wrong = (mask != (alpha > 127)) & ~exempt
-    # The soft rim of the old outline goes with it.
-    near = grow(wrong, RIM * len(alpha) / len(shown)) & ~exempt
-    return np.where(near, mask * np.uint8(255), alpha)
+    wrong, scale = (mask != (alpha > 127)) & ~exempt, len(alpha) / len(shown)
+    # Where the outline only wavers, alpha stays as soft as it is, and just changes its side of the threshold.
+    limit = np.where(mask, np.uint8(128), np.uint8(127))
+    # Elsewhere the soft rim of the old outline goes with it, and the new one gets no steps.
+    old_rim, new_rim = (grow(find_outline(each) > 0, _WAVERING * scale) for each in (alpha > 127, mask))
+    is_moved = grow(wrong & ~(old_rim & new_rim), 2 * RIM * scale)
+    smooth = cv2.GaussianBlur(mask * np.uint8(255), (0, 0), _SOFTNESS)
+    limit[is_moved] = np.where(mask, np.maximum(smooth, 128), np.minimum(smooth, 127))[is_moved]
+    return np.where(exempt, alpha, np.where(mask, np.maximum(alpha, limit), np.minimum(alpha, limit)))
 
 
 def _enlarge(mask: Mask, shape: tuple[int, ...]) -> Mask:

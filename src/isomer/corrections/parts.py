@@ -10,6 +10,8 @@ from isomer.objects.geometry import Box, distance_to
 
 RIM = 2
 """Width in pixels by which two outlines of the same thing differ. What is thinner than two of these joins nothing."""
+SCRAP = 0.1
+"""Area below which what is left beside a thing belongs to it, as a fraction of the thing's."""
 
 _SAME_FLAW = 0.02  # half the distance up to which two regions are one flaw, as a fraction of the frame's diagonal
 

@@ -1,33 +1,36 @@
 """Corrections in the alpha of a frame.
 
 The edge network reads tiles and remembers earlier frames, so a small change of a map would change alpha a little in
-many places. That is why it runs on the automatic map, and once more for each patch. Of that further run, only what has
-the sign of the patch and lies near it counts.
+many places. That is why it runs on the automatic map, and once more with all patches. Of that second run, only what has
+the sign of a patch and lies near it counts.
 """
 
 from collections.abc import Callable
-from functools import cache
 
 import cv2
 import numpy as np
 from numpy.typing import NDArray
 
 from isomer.corrections.painting import is_painted, paint_alpha
+from isomer.corrections.parts import grow
 from isomer.edges.edge_refiner import EdgeRefiner, RefineEdges
 from isomer.flow import ANCHOR_INTERVAL
 from isomer.flow.warp import resize_map
 from isomer.masks import Mask, create_disc, probability_from_uint8
 from isomer.media import SegmentedFrame
 from isomer.media.images.decoded import Image
+from isomer.media.labels import extend_labels, resize_labels
 from isomer.media.matte import Matte, SoftAlpha, to_alpha
 from isomer.objects.corrections import Correction
-from isomer.objects.geometry import cell_at, depth_in, distance_to
+from isomer.objects.geometry import cell_at, depth_in, distance_to, remove_thin
 from isomer.objects.tracked_object import MapSequence
 from isomer.storage import Results
 from isomer.storage.patch import Patch
 
 _NEAR, _FAR = 6, 12  # distances from a patch, in pixels of the map, between which its edges fade into the earlier ones
 _THIN = 2  # pixels of the map from an outline, beyond which the edge network has no say in a patch
+_FRINGE = 6  # the same in fur, whose strands reach further
+_FUR = 80  # value of a map of hair from which on an added part is as soft as the network draws it
 _MIN_PEAK = 64  # alpha times 255 that a thin thing needs somewhere across it to be made opaque
 _RIM_VALUE = np.float32(100)  # of a patch, below which its edges fade
 _INVISIBLE = 12  # alpha times 255 up to which a removed point is gone
@@ -46,91 +49,134 @@ class PatchedEdges:
     """
 
     def __init__(self, results: Results, select_maps: Callable[[int], MapSequence], refiner: EdgeRefiner) -> None:
-        self._results, self._select_maps, self._refiner = results, cache(select_maps), refiner
+        self._results, self._refiner = results, refiner
         has_network = refiner.edges != "map"  # an enlarged map changes only at its patches
         self._numbers = [number for number, step in enumerate(results.steps) if step.has_patches and has_network]
         in_maps = len(results.corrections) - len(self._numbers)  # releases before 0.8.0 made no patches
         self._painted_in_maps = [each for each in results.corrections[:in_maps] if is_painted(each) and has_network]
         self.unpatched_maps = select_maps(in_maps)
-        self._refiners: dict[tuple[int, int], RefineEdges] = {}  # by a step, and the position that it expects next
+        self._patched_maps = select_maps(len(results.corrections))
+        self._refiners: dict[int, RefineEdges] = {}  # by the position that it expects next
 
     def __call__(self, segmented: SegmentedFrame, position: int) -> SegmentedFrame:
         """Return the frame at a position with its corrections."""
         results, index = self._results, self._results.frame_times[position].index
-        corrections = {number: results.corrections[number - 1] for number in self._numbers}
-        painted = {number: each for number, each in corrections.items() if each.frame == index and is_painted(each)}
-        numbers = sorted(painted.keys() | (corrections.keys() & results.list_patching_steps(position)))
-        painted_in_map = [each for each in self._painted_in_maps if each.frame == index]
-        if not (numbers or painted_in_map):
+        corrections = results.corrections
+        patches = {number: patch for number in self._numbers if (patch := results.read_patch(number, position))}
+        marks = {number: corrections[number - 1] for number in self._numbers if corrections[number - 1].frame == index}
+        painted = [
+            each for each in (*self._painted_in_maps, *marks.values()) if each.frame == index and is_painted(each)
+        ]
+        if not (patches or painted):
             return segmented
-        alpha, after = segmented.alpha_values(), self.unpatched_maps[position]
-        for correction in painted_in_map:
-            alpha = paint_alpha(alpha, correction, after >= 255 * results.threshold)
-        strokes = []
-        for number in numbers:
-            before, after = after, self._select_maps(number)[position]
-            shown = after >= 255 * results.threshold
-            if number in painted:
-                alpha = paint_alpha(alpha, painted[number], shown)
-                strokes += [painted[number]] if painted[number].brush else []
-                continue
-            alpha = self._mend(alpha, segmented, number, position, before, after)
-            if corrections[number].frame == index:
-                alpha = _keep_points(alpha, corrections[number], results.read_patch(number, position), shown)
-            for stroke in strokes:
-                alpha = paint_alpha(alpha, stroke, shown)
+
+        after = self._patched_maps[position]
+        changes, shown = _Changes(after.shape), after >= 255 * results.threshold
+        for number, patch in patches.items():
+            is_whole = any(target["is_whole"] for target in results.steps[number].targets or ())
+            changes.add(patch, corrections[number - 1], is_whole, is_own_frame=number in marks)
+
+        alpha = self._mend(segmented, position, after, changes)
+        if changes.shapes.any():
+            alpha = np.maximum(alpha, _enlarge(np.minimum(changes.shapes, after), alpha.shape))
+        for number, correction in marks.items():
+            if number in patches:
+                alpha = _keep_points(alpha, correction, patches[number], shown)
+        for correction in painted:
+            alpha = paint_alpha(alpha, correction, shown)
         matte = Matte(alpha, after, _find_far(segmented, alpha))
         return SegmentedFrame.from_frame(
             segmented, matte, alpha=SoftAlpha(alpha) if self._refiner.edges == "matte" else None
         )
 
-    def _mend(
-        self, alpha: Image, frame: SegmentedFrame, number: int, position: int, before: Image, after: Image
-    ) -> Image:
-        """Return alpha with the edges of a step's patch, given the maps before and after it."""
-        patch = self._results.read_patch(number, position)
-        assert patch
-        size, threshold = after.shape[::-1], 255 * self._results.threshold
-        old, added, removed = (cv2.resize(plane, size) for plane in (before, patch.added, patch.removed))
-        shown, was_shown = after >= threshold, old >= threshold
+    def _mend(self, frame: SegmentedFrame, position: int, after: Image, changes: _Changes) -> Image:
+        """Return the alpha of a frame with the network's edges for its patches, given its map after them."""
+        alpha, threshold = frame.alpha_values(), 255 * self._results.threshold
+        shown, was_shown = after >= threshold, cv2.resize(self.unpatched_maps[position], after.shape[::-1]) >= threshold
+        is_added, is_removed = np.maximum(changes.flaws, changes.wholes) > 127, changes.removed > 127
         # The map may have been right where the edges were wrong. A new ID changes what is shown without any values.
-        raised, lowered = shown & ((added > 127) | ~was_shown), ~shown & ((removed > 127) | was_shown)
+        raised = shown & (is_added | ~(was_shown | changes.is_painted))
+        lowered = ~shown & (is_removed | (was_shown & ~changes.is_painted))
         if not (raised.any() or lowered.any()):
             return alpha
-        if self._results.corrections[number - 1].brush and added.max() == 255:  # see `draw_shape`
-            return np.maximum(alpha, _enlarge(np.minimum(added, after), alpha.shape))
-        refine = self._refiners.pop((number, position), None)
-        if refine is None or position % ANCHOR_INTERVAL == 0:
-            refine = self._refiner.start_video(is_generous=True)
-        self._refiners[number, position + 1] = refine
-        refined = refine(frame, after, self._results.read_hair(position)).alpha_values()
-        is_whole = any(target["is_whole"] for target in self._results.steps[number].targets or ())
-        change = _obey(refined, shown, (added > 127) & (not is_whole), removed > 127) - alpha
-        may_rise, may_fall = (_fall_off(each, _NEAR, _FAR) for each in (raised, lowered))
-        if not is_whole:  # beside a thin thing, the network takes bits of the background for hair
-            may_rise *= np.minimum(added / _RIM_VALUE, 1)
-        may_rise, may_fall = resize_map(may_rise, *alpha.shape), resize_map(may_fall, *alpha.shape)
+
+        hair, is_flaw = self._results.read_hair(position), changes.flaws > 127
+        is_fur = np.zeros_like(shown)
+        if hair is not None and is_flaw.any():
+            hair = _extend_hair(hair, was_shown & shown, is_flaw)
+            is_fur = (cv2.resize(hair, after.shape[::-1]) >= _FUR) & grow(remove_thin(shown, 2 * _FRINGE), _FRINGE)
+        refined = self._refine(frame, position, after, hair)
+        change = _obey(refined, shown, is_flaw, is_fur, is_removed) - alpha
+
+        # Beside a thin thing, the network takes bits of the background for hair.
+        is_bare = raised & (changes.flaws > 0) & (changes.wholes <= 127) & ~is_fur
+        may_rise = _fall_off(is_bare, _NEAR, _FAR) * np.minimum(changes.flaws / _RIM_VALUE, 1)
+        may_rise = resize_map(np.maximum(may_rise, _fall_off(raised & ~is_bare, _NEAR, _FAR)), *alpha.shape)
+        may_fall = resize_map(_fall_off(lowered, _NEAR, _FAR), *alpha.shape)
         return np.asarray(np.rint(alpha + np.where(change > 0, may_rise, may_fall) * change), np.uint8)
 
+    def _refine(self, frame: SegmentedFrame, position: int, values: Image, hair: Image | None) -> Image:
+        """Run the edge network on a patched map, with its memory of the frame before if that had patches too."""
+        refine = self._refiners.pop(position, None)
+        if refine is None or position % ANCHOR_INTERVAL == 0:
+            refine = self._refiner.start_video(is_generous=True)
+        self._refiners = {position + 1: refine}
+        return refine(frame, values, hair).alpha_values()
 
-def _obey(alpha: Image, mask: Mask, added: Mask, removed: Mask) -> NDArray[np.float32]:
+
+class _Changes:
+    """What all patches of a frame do together; each plane is like one of a `Patch`."""
+
+    def __init__(self, shape: tuple[int, ...]) -> None:
+        self.flaws, self.wholes, self.shapes, self.removed = (np.zeros(shape, np.uint8) for _ in range(4))
+        self.is_painted = np.zeros(shape, bool)  # where `paint_alpha` or a shape says what changes
+
+    def add(self, patch: Patch, correction: Correction, is_whole: bool, is_own_frame: bool) -> None:
+        """Take in the next patch, which overrules those before it."""
+        added, removed = (cv2.resize(plane, self.removed.shape[::-1]) for plane in (patch.added, patch.removed))
+        for plane in self.flaws, self.wholes, self.shapes:
+            np.minimum(plane, 255 - removed, out=plane)
+        np.minimum(self.removed, 255 - added, out=self.removed)
+
+        keeps_shape = correction.brush and patch.added.max() == 255  # see `draw_shape`
+        if keeps_shape or (is_own_frame and is_painted(correction)):
+            self.is_painted |= (added > 0) | (removed > 0)
+        if is_own_frame and correction.brush:
+            return
+        if is_own_frame and correction.mask:  # the outlines that it only repeats keep their edges
+            added, removed = (plane * remove_thin(plane > 0, 2 * _THIN) for plane in (added, removed))
+        plane = self.shapes if keeps_shape else self.wholes if is_whole else self.flaws
+        np.maximum(plane, added, out=plane)
+        np.maximum(self.removed, removed, out=self.removed)
+
+
+def _extend_hair(hair: Image, objects: Mask, added: Mask) -> Image:
+    """Return a map of hair in which added pixels have the answer of the nearest object, as they have none."""
+    on_objects, beside = (resize_labels(mask.view(np.uint8), hair.shape) for mask in (objects, grow(added, _FAR)))
+    if not on_objects.any():
+        return hair
+    return np.where(beside, extend_labels(np.maximum(hair, 1) * on_objects), hair)
+
+
+def _obey(alpha: Image, mask: Mask, added: Mask, is_fur: Mask, removed: Mask) -> NDArray[np.float32]:
     """Return the alpha of the edge network, which may move the outline of a patch, but not overrule it.
 
     Left alone, the network makes a thin thing half transparent, and grows into a removed thing of the same color.
     """
     size, solid = alpha.shape[::-1], alpha.astype(np.float32)
     if (added & mask).any():
-        core = resize_map(np.clip(depth_in(mask) - _THIN, 0, 1), *alpha.shape)
-        peaks = cv2.dilate(solid, create_disc(_THIN * len(alpha) / len(mask)))
-        opaque = np.maximum(solid * 255 / np.maximum(peaks, _MIN_PEAK), 255 * core)
+        depth = depth_in(mask)
+        core = np.where(is_fur, depth / _FRINGE - 1, depth - _THIN).clip(0, 1)
+        peaks = np.maximum(cv2.dilate(solid, create_disc(_THIN * len(alpha) / len(mask))), _MIN_PEAK)
+        is_bare = resize_map(1 - _fall_off(is_fur, 0, _THIN), *alpha.shape)
+        opaque = np.maximum(solid * (1 + is_bare * (255 / peaks - 1)), 255 * resize_map(core, *alpha.shape))
         solid += cv2.resize(_fall_off(added & mask, 1, 3), size) * (opaque - solid)
     is_gone = _fall_off(removed, 0, 2) * (1 - _fall_off(mask, _THIN / 2, 2 * _THIN))
     return np.asarray(solid * (1 - cv2.resize(is_gone, size)), np.float32)
 
 
-def _keep_points(alpha: Image, correction: Correction, patch: Patch | None, shown: Mask) -> Image:
+def _keep_points(alpha: Image, correction: Correction, patch: Patch, shown: Mask) -> Image:
     """Return alpha with the outline of the patch itself wherever the edge network has taken back a click."""
-    assert patch
     for points, plane, adds in (correction.add, patch.added, True), (correction.remove, patch.removed, False):
         is_in_map = [shown[cell_at(point, shown.shape)] == adds for point in points]
         values = (alpha[cell_at(point, alpha.shape)] for point in points)

@@ -12,14 +12,18 @@ from isomer.corrections.history import add_patch
 from isomer.corrections.layers import Layers
 from isomer.corrections.marks import spare_marks
 from isomer.corrections.target import Change, Target
+from isomer.corrections.witnesses import Mark
 from isomer.corrections.workspace import Workspace
 from isomer.flow.warp import resize_map
 from isomer.masks import Mask
-from isomer.objects.geometry import coverage
+from isomer.objects.geometry import coverage, subtract
 from isomer.storage import Results
 from isomer.storage.patch import Patch
 
-_Patches = Iterator[tuple[int, Patch]]
+_CONSPICUOUS = 0.25  # probability or alpha from which on a leftover catches the eye
+_MAX_PARTNERS = 4  # earlier marks on one side that are compared with a new one
+
+type _Patches = Iterator[tuple[int, Patch, bool]]  # with its position, and whether it can be seen
 
 
 def spread_target(workspace: Workspace, number: int, target: Target) -> Iterator[int]:
@@ -27,16 +31,22 @@ def spread_target(workspace: Workspace, number: int, target: Target) -> Iterator
     workspace = workspace.seen_for(workspace.results.corrections[number - 1].for_cover)
     results = workspace.results
     positions, before = list_range(results, number), results.at_step(number - 1)
+
+    def store(position: int, patch: Patch, is_visible: bool) -> None:
+        add_patch(results, number, position, patch)
+        if is_visible and (visible := results.steps[number].visible) is not None:
+            visible.add(position)
+
     if results.corrections[number - 1].is_empty_mask:  # there is nothing to follow
         for position in positions:
-            add_patch(results, number, position, draw_nothing(Layers(before, position), target))
+            store(position, draw_nothing(Layers(before, position), target), is_visible=True)
             yield position
         return
     later, earlier = range(target.position, positions.stop), range(target.position, positions.start - 1, -1)
     sides = (_track_object if target.is_whole else _follow_flaw)(workspace, number, target, later, earlier)
-    for position, patch in filter(None, chain.from_iterable(zip_longest(*sides))):  # in turn
+    for position, patch, is_visible in filter(None, chain.from_iterable(zip_longest(*sides))):  # in turn
         if position in positions:
-            add_patch(results, number, position, spare_marks(patch, before, position, is_followed=True))
+            store(position, spare_marks(patch, before, position, is_followed=True), is_visible)
             yield position
 
 
@@ -63,21 +73,44 @@ def _follow_flaw(workspace: Workspace, number: int, target: Target, later: range
     def read_stored(position: int) -> StoredFrame:
         seen = workspace.read_seen(position, adds, number - 1, has_bystanders)
         is_corrected = workspace.read_layers(position, 0).mask != workspace.read_layers(position, number - 1).mask
-        return StoredFrame(seen.main_mask if adds else seen.mask, seen.find_changeable(adds), is_corrected)
+        changeable = seen.find_changeable(adds)
+        conspicuous = changeable if adds else seen.probability >= _CONSPICUOUS
+        return StoredFrame(seen.main_mask if adds else seen.mask, changeable, conspicuous, is_corrected)
+
+    def create_mark(marked: Target) -> Mark:
+        shot = workspace.open_tracker(marked.position).shot
+        corrected = workspace.read_layers(marked.position, number, has_bystanders).mask
+        return Mark(workspace.sam, shot, marked.position, marked.mask, corrected, adds)
 
     def follow(positions: range, is_patient: bool) -> _Patches:
-        for position, flaw, shape in follower.follow(positions[1:], read_stored, is_patient):
+        others = map(create_mark, _list_earlier_flaws(workspace.results, number, target, positions))
+        partner = next(filter(mark.is_same_flaw, others), None)
+        follower = FlawFollower(mark, read_stored, adds and bool(correction.brush), partner)
+        for position, flaw, shape, is_visible in follower.follow(positions, is_patient):
             layers = workspace.read_layers(position, number - 1)
             if not adds and target.object_id:
                 flaw = flaw & (layers.owners == target.object_id)
-            yield position, draw_flaw(layers, target, flaw) if shape is None else draw_shape(layers, target, shape)
+            patch = draw_flaw(layers, target, flaw) if shape is None else draw_shape(layers, target, shape)
+            yield position, patch, is_visible
 
     if len(later) < 2 and len(earlier) < 2:
         return []
-    shot = workspace.open_tracker(target.position).shot
-    corrected = workspace.read_layers(target.position, number, has_bystanders).mask
-    follower = FlawFollower(workspace.sam, shot, target.position, target.mask, corrected, adds, bool(correction.brush))
-    return [follow(later, correction.end is not None), follow(earlier, correction.start is not None)]
+    mark = create_mark(target)
+    return [follow(later[1:], correction.end is not None), follow(earlier[1:], correction.start is not None)]
+
+
+def _list_earlier_flaws(results: Results, number: int, target: Target, positions: range) -> list[Target]:
+    """Return the nearest flaws in some frames that the corrections before one have changed as it changes its target."""
+    is_for_cover = results.corrections[number - 1].for_cover
+    contents = [
+        content
+        for step, correction in zip(results.steps[1:number], results.corrections, strict=False)
+        for content in step.targets or ()
+        if correction.for_cover == is_for_cover and not correction.is_empty_mask
+        if content["position"] in positions and content["change"] == target.change and not content["is_whole"]
+    ]
+    contents.sort(key=lambda content: abs(content["position"] - target.position))
+    return [Target.from_dict(content) for content in contents[:_MAX_PARTNERS]]
 
 
 def _track_object(workspace: Workspace, number: int, target: Target, later: range, earlier: range) -> list[_Patches]:
@@ -85,6 +118,9 @@ def _track_object(workspace: Workspace, number: int, target: Target, later: rang
     tracker, first = workspace.open_tracker(target.position), workspace.read_layers(target.position, number - 1)
     # If it vanishes, SAM 2 may go over to a neighbor. The objects that are apart from it here stay as they are.
     other_ids = first.list_others(target.mask)
+    # A box that has cost its object nothing was not drawn to take a part away.
+    correction = workspace.results.corrections[number - 1]
+    keeps_limbs = bool(correction.box) and not subtract(first.mask_of(target.object_id), target.mask).any()
 
     def read_stored(position: int) -> Mask:
         return workspace.read_layers(position, number - 1).mask_of(target.object_id)
@@ -93,9 +129,10 @@ def _track_object(workspace: Workspace, number: int, target: Target, later: rang
         for position, probability, _ in tracker.track(target.mask, positions, read_stored):
             layers = workspace.read_layers(position, number - 1)
             resized = resize_map(probability, *layers.shape)
-            yield position, draw_object(layers, target, resized, layers.mask_of(*other_ids))
+            patch = draw_object(layers, target, resized, layers.mask_of(*other_ids), keeps_limbs)
+            yield position, patch, layers.is_changed_by(patch)
 
     sides = [track(later), track(earlier)]
-    if not workspace.results.corrections[number - 1].changes_frame:  # redrawing has not changed any frame yet
-        sides.insert(0, iter([(target.position, draw_target(first, target))]))
+    if not correction.changes_frame:  # redrawing has not changed any frame yet
+        sides.insert(0, iter([(target.position, draw_target(first, target), True)]))
     return sides

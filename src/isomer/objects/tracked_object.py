@@ -1,15 +1,15 @@
 """Objects of a video: their IDs, times and sizes."""
 
-from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, fields, replace
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+from dataclasses import dataclass, fields
 from typing import Any, Protocol
 
 import numpy as np
 from numpy.typing import NDArray
 
 from isomer.media.frame import find_runs
-from isomer.media.labels import object_ids, resize_labels
-from isomer.objects.geometry import box_around
+from isomer.media.labels import object_ids
+from isomer.objects.geometry import Box, box_around
 from isomer.options.object_names import CATEGORY_IDS
 
 
@@ -99,9 +99,9 @@ def describe_object(
     total_area: float,
     frame_times: Sequence[FrameTime],
     best_position: int,
-    mask: NDArray[np.bool_],
+    box: Box,
 ) -> TrackedObject:
-    """Return an object that is visible at some positions; the mask is that at the best one."""
+    """Return an object that is visible at some positions; the box is that at the best one."""
     return TrackedObject(
         id=object_id,
         frames=len(positions),
@@ -110,7 +110,7 @@ def describe_object(
         spans=tuple((frame_times[first].index, frame_times[last].index) for first, last in find_runs(positions)),
         area=total_area / len(positions),
         best_frame=frame_times[best_position].index,
-        box=box_around(mask),
+        box=box,
     )
 
 
@@ -124,65 +124,12 @@ def objects_in(labels: MapSequence, frame_times: Sequence[FrameTime]) -> list[Tr
     for object_id, by_position in sorted(areas.items()):
         best = max(by_position, key=lambda position: (by_position[position], -position))
         total = sum(by_position.values())
-        objects.append(describe_object(object_id, by_position, total, frame_times, best, labels[best] == object_id))
+        box = box_around(labels[best] == object_id)
+        objects.append(describe_object(object_id, by_position, total, frame_times, best, box))
     return objects
 
 
-def add_object(object_id: int, frame: FrameTime, box: tuple[float, float, float, float] | None = None) -> TrackedObject:
-    """Return an object that a correction adds on a frame; `update_object` then reads its times and box from masks."""
+def add_object(object_id: int, frame: FrameTime) -> TrackedObject:
+    """Return an object that a correction adds on a frame, before its masks are known."""
     span = frame.index, frame.index
-    return TrackedObject(object_id, 1, frame.time, frame.time, (span,), 0.0, frame.index, box or (0.0, 0.0, 1.0, 1.0))
-
-
-def update_objects(
-    objects: Iterable[TrackedObject],
-    frame_times: Sequence[FrameTime],
-    before: MapSequence,
-    after: MapSequence,
-    positions: Iterable[int],
-) -> list[TrackedObject]:
-    """Return the objects after a change of the label maps at some positions, with new ones and without removed ones."""
-    changed: dict[int, list[int]] = {}  # positions by object ID
-    for position in positions:
-        old, new = before[position], after[position]
-        old = resize_labels(old, new.shape)
-        for object_id in {*object_ids(old[old != new]), *object_ids(new[old != new])}:
-            changed.setdefault(object_id, []).append(position)
-    by_id = {object_id: add_object(object_id, frame_times[found[0]]) for object_id, found in changed.items()}
-    by_id |= {obj.id: obj for obj in objects}
-    updated = (
-        update_object(by_id[object_id], frame_times, before, after, changed.get(object_id, ()))
-        for object_id in sorted(by_id)
-    )
-    return [obj for obj in updated if obj is not None]
-
-
-def update_object(
-    obj: TrackedObject,
-    frame_times: Sequence[FrameTime],
-    before: MapSequence,
-    after: MapSequence,
-    positions: Iterable[int],
-) -> TrackedObject | None:
-    """Return an object after a change of the label maps at some positions, or None if nothing of it remains."""
-    position_by_index = {frame.index: position for position, frame in enumerate(frame_times)}
-    visible = {
-        position
-        for first, last in obj.spans
-        for position in range(position_by_index[first], position_by_index[last] + 1)
-    }
-    total = obj.area * obj.frames
-    changed_areas = {}
-    for position in positions:
-        old_area, area = (float(np.mean(labels[position] == obj.id)) for labels in (before, after))
-        if old_area != area:
-            changed_areas[position] = area
-            total += area - old_area
-            (visible.add if area else visible.discard)(position)
-    if not changed_areas or not visible:
-        return obj if visible else None
-    best = position_by_index[obj.best_frame]
-    if best not in visible:
-        best = max(visible, key=lambda position: (changed_areas.get(position, 0), -abs(position - best)))
-    described = describe_object(obj.id, visible, total, frame_times, best, after[best] == obj.id)
-    return replace(described, name=obj.name, holder=obj.holder, probably=obj.probably)
+    return TrackedObject(object_id, 1, frame.time, frame.time, (span,), 0.0, frame.index, (0.0, 0.0, 1.0, 1.0))

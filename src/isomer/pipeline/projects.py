@@ -11,6 +11,7 @@ from pathlib import Path
 import numpy as np
 
 from isomer.corrections.history import check_number, drop_undone, has_listed, keep_listed
+from isomer.corrections.session import Session
 from isomer.errors import ArgumentError, InputError
 from isomer.masks import probability_to_uint8
 from isomer.media import Frame, FrameSource, OutputFormat, open_frames
@@ -125,9 +126,9 @@ def open_project(
         if has_listed(stored, project.corrections):
             yield OpenProject(project, frames, stored)
             return
-        with show_progress(progress):
-            results = apply_corrections(project, stored, frames, options)
-        with results:
+        with stored.copy() as results:
+            with show_progress(progress):
+                apply_corrections(project, results, frames, options)
             stored.close()  # Windows replaces no open file
             # In a read-only folder, or if the project has changed meanwhile, they are tracked again the next time.
             with suppress(InputError), lock_project(path), FileTransaction() as transaction, report_write_errors(path):
@@ -211,13 +212,14 @@ def add_corrections(
         with (
             show_progress(progress),
             _open_results(path, before, frames, options) as stored,
-            apply_corrections(project, stored, frames, options, new=len(kept)) as results,
+            stored.draft() as results,
             FileTransaction() as transaction,
         ):
-            stored.close()  # Windows replaces no open file
+            apply_corrections(project, results, frames, options, new=len(kept))
             backup = back_up_project(path, transaction) if before.format == 1 else None
             with report_write_errors(path):
                 results.save(transaction.file(default_project_path(path)))
+                stored.close()  # Windows replaces no open file
                 project = _read_edits(path, before).with_corrections(project.corrections)  # as late as possible
                 transaction.file(path).write_text(project.to_json(), encoding="utf-8")
     if backup:
@@ -408,10 +410,9 @@ def _find_new_names(
 
 
 def apply_corrections(
-    project: Project, stored: Results, frames: FrameSource, options: VideoOptions, new: int | None = None
-) -> Results:
-    """Return a copy of results with the corrections of a project; the IDs of those from `new` on are checked."""
-    results = stored.copy()
+    project: Project, results: Results, frames: FrameSource, options: VideoOptions, new: int | None = None
+) -> None:
+    """Give results the corrections of a project; the IDs and meanings of those from `new` on are checked."""
     known = project.corrections[:new]  # a new one is read, even if a deleted one had the same marks
     missing = [*keep_listed(results, known), *range(len(known) + 1, len(project.corrections) + 1)]
     drop_undone(results)
@@ -421,10 +422,22 @@ def apply_corrections(
             if number > len(known):
                 _check_object_id(correction.object_id, results)
             finish_tracking(session)  # each step is whole, so undoing a later one needs no network
+            if number > len(known) and correction.meaning:
+                _check_meaning(correction, session)
             plan(CORRECTING, None)  # its frames are known only once it is read
             session.insert(number, correction)
         finish_tracking(session)
-    return results
+
+
+def _check_meaning(correction: Correction, session: Session) -> None:
+    """Raise an error if a click lacks its meaning. A stored one counts round, as other masks may give it fewer."""
+    if len(points := [*correction.add, *correction.remove]) != 1 or correction.box or correction.mask:
+        return
+    kinds = {"remove": not correction.add, "select": correction.select, "for_cover": correction.for_cover}
+    count = len(session.list_meanings(correction.frame, *points[0], **kinds))
+    if 0 < count <= correction.meaning:
+        remedy = "one meaning; leave out the choice" if count == 1 else f"{count} meanings; choose one of them"
+        raise InputError(f"frame {correction.frame}: the click has only {remedy}")
 
 
 def _check_object_id(object_id: int | None, results: Results) -> None:

@@ -1,17 +1,17 @@
-"""The files of results, in a folder or in a zip. Each appears whole, so that others can read while one writes."""
+"""The files of results in a folder. Each appears whole, so that others can read while one writes."""
 
 import shutil
 import tempfile
 import weakref
 import zipfile
 import zlib
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import ExitStack, contextmanager
 from pathlib import Path
+from typing import IO
 
 from isomer.errors import InputError, brief
 from isomer.system.files import retry_while_open, temporary_folder
-from isomer.system.zips import open_zip
 
 DAMAGE = (OSError, EOFError, RuntimeError, zipfile.BadZipFile, zlib.error)
 """Errors of reading a folder or a zip."""
@@ -26,29 +26,23 @@ class ResultFiles:
         self._is_temporary = folder is None
         stack = ExitStack()
         with self._report_full_disk():
-            self.root: Path | zipfile.Path = folder or stack.enter_context(temporary_folder())
+            self._folder = folder or stack.enter_context(temporary_folder())
         self.close: Callable[[], object] = weakref.finalize(self, stack.close)
 
-    @classmethod
-    def open(cls, path: Path) -> ResultFiles:
-        """Open a folder, or a zip, which is read-only; raises InputError or one of `DAMAGE`."""
-        files = cls(path)
-        if not path.is_dir():
-            archive = open_zip(path)
-            files.root, files.close = zipfile.Path(archive), weakref.finalize(files, archive.close)
-            check_sizes(archive)
-        return files
-
     def __contains__(self, name: str) -> bool:
-        return (self.root / name).exists()
+        return (self._folder / name).exists()
 
     def list_names(self, folder: str) -> set[str]:
         """Return the names in a folder, which may be missing."""
-        return {file.name for file in (self.root / f"{folder}/").iterdir()} if f"{folder}/" in self else set()
+        return {file.name for file in (self._folder / folder).iterdir()} if folder in self else set()
+
+    def locate(self, name: str) -> str:
+        """Return the path of a file, for messages."""
+        return str(self._folder / name)
 
     def read(self, name: str) -> bytes:
         """Return the content of a file; raises one of `DAMAGE`, or KeyError."""
-        return retry_while_open((self.root / name).read_bytes)
+        return retry_while_open((self._folder / name).read_bytes)
 
     def write(self, name: str, data: bytes) -> None:
         """Create or replace a file."""
@@ -73,10 +67,9 @@ class ResultFiles:
         """Delete a folder with its files, if it exists."""
         shutil.rmtree(self._folder / name, ignore_errors=True)
 
-    @property
-    def _folder(self) -> Path:
-        assert isinstance(self.root, Path), "results in a zip are read-only; change a copy"
-        return self.root
+    def copy_beginning(self, names: Sequence[str], file: IO[bytes]) -> list[zipfile.ZipInfo]:
+        """Begin a zip with those of some files that are packed already, and return their entries; a folder has none."""
+        return []
 
     @contextmanager
     def _report_full_disk(self) -> Iterator[None]:

@@ -9,7 +9,7 @@
     corrections/1/      the files of a correction: `patches/00000.png` for each frame that it changes, see `Patch`;
                         one of format 1 or 2 has these frames whole, in the first three folders
 
-`result_files` reads and writes these files, and `history` adds the steps of corrections.
+`result_files` and `packed_files` read and write these files. `isomer.corrections.history` adds the later steps.
 """
 
 import copy
@@ -20,7 +20,8 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
 from enum import StrEnum, auto
 from functools import partial
-from itertools import chain, pairwise, product
+from itertools import chain, pairwise, product, takewhile
+from operator import eq
 from pathlib import Path
 from typing import Self
 
@@ -34,6 +35,7 @@ from isomer.objects.corrections import Correction
 from isomer.objects.tracked_object import FrameTime, LazyMaps, MapSequence
 from isomer.objects.video_objects import VideoObjects
 from isomer.options import parse_crop
+from isomer.storage.packed_files import PackedFiles
 from isomer.storage.patch import Patch
 from isomer.storage.result_files import DAMAGE, ResultFiles
 from isomer.storage.step import Step
@@ -105,7 +107,7 @@ class Results:
         """
         results = cls.__new__(cls)
         try:
-            results._reset(ResultFiles.open(path), 0.5)
+            results._reset(ResultFiles(path) if path.is_dir() else PackedFiles.open(path), 0.5)
             results._load()
         except InputError:
             raise
@@ -141,17 +143,34 @@ class Results:
             source.steps = [step.renumber(frames) for step in self.steps]
             source.undone = [step.renumber(frames) for step in self.undone]
         other = Results(folder, self.threshold)
-        for name, data in source._read_files():
+        for name, data in source._read_files(source._list_files()):
             other._files.write(name, data)
+        other._load()
+        return other
+
+    def draft(self) -> Results:
+        """Return a temporary copy that is valid while these are open. Of a zip, it stores only what is changed."""
+        if not isinstance(self._files, PackedFiles):
+            return self.copy()
+        other = Results.__new__(Results)
+        other._reset(PackedFiles(self._files.archive, is_writable=True), self.threshold)
+        other._files.write(_STATE, self._format_state())
         other._load()
         return other
 
     def save(self, path: Path, start: int = 0) -> None:
         """Write the results as a zip, or only their frames from a position on; the same results give the same bytes."""
-        lines = _FRAMES, self._format_lines(start)
-        with zipfile.ZipFile(path, "w") as archive:
-            for name, data in chain(self._read_frames(start, 0), [lines]) if start else self._read_files():
-                archive.writestr(zipfile.ZipInfo(name), data)
+        with path.open("wb") as file:
+            if start:
+                copied, rest = [], chain(self._read_frames(start, 0), [(_FRAMES, self._format_lines(start))])
+            else:
+                names = self._list_files()
+                copied = self._files.copy_beginning([old for old, _ in takewhile(lambda pair: eq(*pair), names)], file)
+                rest = chain(self._read_files(names[len(copied) :]))
+            with zipfile.ZipFile(file, "w") as archive:
+                archive.filelist += copied
+                for name, data in rest:
+                    archive.writestr(zipfile.ZipInfo(name), data)
 
     def close(self) -> None:
         """Close the zip, or delete the temporary folder."""
@@ -369,28 +388,35 @@ class Results:
         return self._decode(self._find(kind, position))
 
     def _decode(self, name: str) -> NDArray[np.uint8]:
-        return decode_gray(self._read_file(name), str(self._files.root / name))
+        return decode_gray(self._read_file(name), self._files.locate(name))
 
     def _read_file(self, name: str) -> bytes:
         try:
             return self._files.read(name)
         except (*DAMAGE, KeyError) as error:
-            raise InputError(f"{self._files.root / name}: missing or damaged; segment the video again") from error
+            raise InputError(f"{self._files.locate(name)}: missing or damaged; segment the video again") from error
 
-    def _read_files(self) -> Iterator[tuple[str, bytes]]:
-        """Yield the name and the content of each file of the layout; a zip of somebody else may have others.
+    def _list_files(self) -> list[tuple[str, str]]:
+        """Return the name of each image of the layout, and that in a copy; a zip of somebody else may have others.
 
         The folders of the steps are numbered anew, so that a deleted correction leaves no trace.
         """
-        renumbered = copy.copy(self)
-        steps = [replace(step, folder=number) for number, step in enumerate(self._list_steps())]
-        renumbered.steps, renumbered.undone = steps[: len(self.steps)], steps[len(self.steps) :]
-        renumbered.deleted = []
+        names = []
         for number, step in enumerate(self._list_steps()):
             kinds = [_PATCHES] if step.has_patches else [_MAPS, _MAIN, LABELS, _HAIR]
             for position, kind in product(self.changed_positions(number), kinds):
                 if (name := _file_name(step.folder, kind, position)) in self._files:
-                    yield _file_name(number, kind, position), self._read_file(name)
+                    names.append((name, _file_name(number, kind, position)))
+        return names
+
+    def _read_files(self, names: Sequence[tuple[str, str]]) -> Iterator[tuple[str, bytes]]:
+        """Yield the name and the content of the files of a copy: some of `_list_files`, then the two of text."""
+        renumbered = copy.copy(self)
+        steps = [replace(step, folder=number) for number, step in enumerate(self._list_steps())]
+        renumbered.steps, renumbered.undone = steps[: len(self.steps)], steps[len(self.steps) :]
+        renumbered.deleted = []
+        for name, new_name in names:
+            yield new_name, self._read_file(name)
         yield _FRAMES, self._format_lines()
         if self.has_objects:
             yield _STATE, renumbered._format_state()

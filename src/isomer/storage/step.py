@@ -18,6 +18,7 @@ class Step:
             patches, as the first one does, and the corrections of formats 1 and 2.
         objects: Objects of the video after this step.
         is_complete: Whether the step has reached all frames.
+        visible: Positions at which its patches make a difference that can be seen; None if that is not known.
         is_described: Whether `objects` agree with the labels that the step has written so far; it is not stored.
     """
 
@@ -26,6 +27,7 @@ class Step:
     targets: list[dict[str, Any]] | None = None
     objects: list[TrackedObject] = field(default_factory=list)
     is_complete: bool = False
+    visible: set[int] | None = None
     is_described: bool = field(default=True, compare=False)
 
     @property
@@ -58,6 +60,7 @@ class Step:
             "targets": self.targets,
             "objects": objects,
             "is_complete": self.is_complete,
+            **({} if self.visible is None else {"visible": sorted(self.visible)}),
         }
 
     @classmethod
@@ -70,5 +73,6 @@ class Step:
             targets=None if targets is None else [dict(target) for target in targets],
             objects=[TrackedObject.from_dict(obj) for obj in content["objects"]],
             is_complete=bool(content["is_complete"]),
+            visible=set(map(int, content["visible"])) if "visible" in content else None,
             is_described=bool(content["is_complete"]),
         )

@@ -18,6 +18,7 @@ from isomer.flow.backward import add_backward_flow
 from isomer.masks import Mask
 from isomer.media import Frame, LabelMap, SegmentedFrame
 from isomer.objects.color_histogram import quantize_colors
+from isomer.objects.geometry import box_around
 from isomer.objects.likeness import load_describer
 from isomer.objects.regions.frame_tracker import ObjectTracker
 from isomer.objects.regions.tracklets import Tracklets
@@ -125,7 +126,8 @@ class VideoTracker:
         """Return the object that consists of these tracklets."""
         areas, best = self._measure(tracklets)
         mask = self._draw(tracklets, best)
-        return describe_object(object_id, areas, sum(areas.values()) / mask.size, self._frame_times, best, mask)
+        total = sum(areas.values()) / mask.size
+        return describe_object(object_id, areas, total, self._frame_times, best, box_around(mask))
 
 
 def track_objects(

@@ -7,6 +7,7 @@ import cv2
 import numpy as np
 from numpy.typing import NDArray
 
+from isomer.corrections.history import list_visible_changes
 from isomer.flow import ANCHOR_INTERVAL
 from isomer.media import Frame, SegmentedFrame
 from isomer.objects.contact_sheet import draw_text_row
@@ -27,7 +28,7 @@ def draw_correction_sheet(
     corrections = results.corrections[first - 1 :]
     marked = {results.position_of(correction.frame) for correction in corrections}
     numbers = range(first, len(results.corrections) + 1)
-    changed = {position for number in numbers for position in results.changed_positions(number)}
+    changed = {position for number in numbers for position in list_visible_changes(results, number)}
     if not marked:
         return draw_text_row("no frame has changed")
     positions = choose_positions(marked, changed)

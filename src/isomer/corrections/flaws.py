@@ -1,0 +1,164 @@
+"""The flaws that a click may mean, the likeliest first.
+
+One point tells SAM 2 little, and its answers range from a button to the whole background. So it is asked in close-ups
+of several sizes, and the regions of the clicked color are proposals too. The first flaw has the pixels on which the
+plausible proposals agree. `benchmarks/meanings.py` measures that, and fits the weights.
+"""
+
+import math
+from collections.abc import Iterator, Sequence
+from typing import NamedTuple
+
+import numpy as np
+from numpy.typing import NDArray
+
+from isomer.corrections.color_evidence import ColorModel, compare_colors, measure_edge, raise_contrast
+from isomer.corrections.parts import RIM, SCRAP, find_scraps, grow, select_touching, surround
+from isomer.masks import Logits, Mask, find_window, iou, touched_regions
+from isomer.media.images.resize import downscale
+from isomer.objects.geometry import Box, Point, coverage, depth_in, draw_box, draw_points, spread_points
+from isomer.objects.tracking.close_up import CloseUp
+from isomer.runtime.networks.sam2 import SMALL_SIDE, Sam2
+
+SPOT = 4
+"""Pixels by which a click may miss a flaw, and that it changes if nothing is found there."""
+
+_VIEWS = 0.035, 0.06, 0.125, 0.275  # half the sides of the close-ups, as fractions of the frame's diagonal
+_AWAY = 0.022, 0.035, 0.035, 0.035  # distance from the click at which each takes the mask to be right, in that unit
+_TOLERANCES = 2.5, 4, 7, 12, 20, 32  # distances in CIELAB up to which a color is the clicked one
+_MIN_COLOR_AREA = 60  # pixels of a region of one color; less is a blot of some texture
+_COLOR_WEIGHT = 0.5  # of the evidence of colors, which one point gives less surely than a corrected flaw
+_USUAL_AREA = 0.001  # of a flaw, as a fraction of the square of the frame's diagonal
+_CENTRAL = 0.8  # depth of a click in a flaw, as a fraction of the largest, from which on it is in the middle
+_MAJORITY = 0.55  # of the proposals that a pixel of the first flaw needs; to take too little does less harm
+_SAME_FLAW = 0.5  # IoU from which on two proposals are one meaning
+_MAX_FLAWS = 4
+
+
+class Traits(NamedTuple):
+    """What makes a proposal plausible, or the weights of that."""
+
+    centrality: float  # of the click in it, from 0 to `_CENTRAL`
+    edge: float  # fraction of its outline that is an edge of colors or of the mask
+    is_attached: float  # whether it borders on the outline of the mask
+    is_cut_off: float  # whether it reaches the border of its close-up
+    smallness: float  # square of the logarithm of its area in `_USUAL_AREA`, if it is smaller
+    doubtful_size: float  # that logarithm if it is larger, times the fraction of its outline that is no edge
+
+
+WEIGHTS = Traits(centrality=7.5, edge=1.9, is_attached=1.0, is_cut_off=-1.4, smallness=-0.4, doubtful_size=-2.4)
+
+
+class Proposal(NamedTuple):
+    """Pixels that a click may change."""
+
+    mask: Mask
+    traits: Traits
+    is_color: bool
+
+
+class FlawSearch:
+    """Proposes the flaws at a point.
+
+    Args:
+        image: RGB image of the frame, uint8 [H, W, 3].
+        shown: Its mask, bool [h, w].
+        changeable: The pixels that can be part of a flaw; some are within `SPOT` of the point.
+        point: The point.
+        adds: Whether it adds, and not removes.
+    """
+
+    def __init__(self, image: NDArray[np.uint8], shown: Mask, changeable: Mask, point: Point, adds: bool) -> None:
+        self._image, self._shown, self._changeable, self._point, self._adds = image, shown, changeable, point, adds
+        self._small = downscale(image, (shown.shape[1], shown.shape[0]))
+        self._diagonal = math.hypot(*shown.shape)
+        self._clicked = draw_points([point], shown.shape, 1)
+        self._near = grow(self._clicked, SPOT) & changeable
+        self._spot = self._clicked if changeable[self._clicked].all() else self._near
+
+    def propose(self, sam: Sam2) -> list[Proposal]:
+        """Return SAM 2's proposals in all close-ups, and the regions of the clicked color in the widest."""
+        proposals: list[Proposal | None] = []
+        for view, away in zip(_VIEWS, _AWAY, strict=True):
+            window = surround(self._clicked, view * self._diagonal)
+            inside = draw_box(window, self._shown.shape)
+            border = inside & grow(~inside, RIM + 1)
+            proposals += [self._describe(pixels, border) for pixels in self._ask(sam, window, away)]
+        proposals += [self._describe(pixels, border, is_color=True) for pixels in self._list_color_regions(inside)]
+        return [proposal for proposal in proposals if proposal]
+
+    def _ask(self, sam: Sam2, window: Box, away: float) -> Iterator[Mask]:
+        """Yield SAM 2's answers in one close-up: the thing at the point, and what the object gains or loses by it."""
+        shown, point, adds = self._shown, self._point, self._adds
+        inside = draw_box(window, shown.shape)
+        right = inside & ~grow(self._clicked, away * self._diagonal)
+        on_object = spread_points(shown & right, 3)
+
+        close_up = CloseUp(sam, raise_contrast(self._image, self._small[inside]), window, shown.shape, SMALL_SIDE)
+        answers: list[Logits] = [candidate.logits for candidate in close_up.decode([point], on_object)]
+        if on_object and adds:
+            answers += [candidate.logits for candidate in close_up.decode([point, *on_object])]
+        elif on_object:
+            answers += [-candidate.logits for candidate in close_up.decode(on_object, [point])]
+
+        # What is missing has the colors of the object, and what is too much those of the background or of the point.
+        part = find_window(inside)
+        like, unlike = [(shown == adds)[part], self._near[part]], (right & (shown != adds))[part]
+        colors = ColorModel(self._small[part], like, unlike).weigh(self._small[part], unlike.shape)
+        for logits in answers:
+            pixels = np.zeros_like(shown)
+            pixels[part] = logits[part] + _COLOR_WEIGHT * colors > 0
+            yield pixels
+
+    def _list_color_regions(self, inside: Mask) -> Iterator[Mask]:
+        """Yield the regions of the clicked color within some pixels, from the purest on, with their small holes."""
+        distances = compare_colors(self._small, self._spot)
+        for tolerance in _TOLERANCES:
+            region = touched_regions(inside & self._changeable & (distances < tolerance), self._spot)
+            if (area := np.count_nonzero(region)) >= _MIN_COLOR_AREA:
+                yield region | find_scraps(self._changeable & ~region, region, SCRAP * area)
+
+    def _describe(self, pixels: Mask, border: Mask, is_color: bool = False) -> Proposal | None:
+        """Return the proposal for those of some pixels that can change and touch the point, if there are any."""
+        mask = touched_regions(pixels & self._changeable, self._spot)
+        if not mask.any():
+            return None
+        part = find_window(mask, 4 * RIM)
+        differs, spot, changeable = mask[part], self._spot[part], self._changeable[part]
+        # Rims are cut off, unless the flaw is as thin as they are.
+        trimmed = (select_touching(differs, spot, self._shown[part] & ~differs, rim) for rim in range(RIM, -1, -1))
+        mask[part] = flaw = next(each for each in trimmed if each.any())
+
+        depth = depth_in(flaw)
+        size = math.log(np.count_nonzero(flaw) / self._diagonal**2 / _USUAL_AREA)
+        edge = measure_edge(self._small[part], flaw, changeable)
+        traits = Traits(
+            centrality=min(float(depth[spot].max() / depth.max()), _CENTRAL),
+            edge=edge,
+            is_attached=coverage(~changeable, grow(flaw, RIM + 1) & ~flaw) > 0.02,
+            is_cut_off=bool((flaw & border[part]).any()),
+            smallness=min(size, 0) ** 2,
+            doubtful_size=max(size, 0) * (1 - edge),
+        )
+        return Proposal(mask, traits, is_color)
+
+    def rank(self, proposals: Sequence[Proposal], weights: Traits = WEIGHTS) -> list[Mask]:
+        """Return the different flaws: what the majority has, the best region of one color, then the other proposals."""
+        if not proposals:
+            return []
+        part = find_window(np.any([proposal.mask for proposal in proposals], 0))
+        pixels = np.array([proposal.mask[part].ravel() for proposal in proposals], np.float32)
+        odds = np.exp(np.array([proposal.traits for proposal in proposals]) @ weights)
+        majority = np.zeros_like(self._shown)
+        majority[part] = (odds @ pixels > _MAJORITY * odds.sum()).reshape(majority[part].shape)
+
+        common, areas = pixels @ pixels.T, pixels.sum(1)
+        agreement = common / (areas[:, None] + areas - common) @ odds
+        ranked = [proposals[number].mask for number in np.argsort(-agreement, kind="stable")]
+        of_color = [proposals[n].mask for n in np.argsort(-odds, kind="stable") if proposals[n].is_color]
+
+        flaws: list[Mask] = []
+        for mask in touched_regions(majority, self._spot), *of_color[:1], *ranked:
+            if len(flaws) < _MAX_FLAWS and mask.any() and all(iou(mask, other) < _SAME_FLAW for other in flaws):
+                flaws.append(mask)
+        return flaws
