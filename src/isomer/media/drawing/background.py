@@ -5,12 +5,13 @@ from collections.abc import Iterator
 from dataclasses import dataclass, replace
 from fractions import Fraction
 from pathlib import Path
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 import cv2
 import numpy as np
 from numpy.typing import NDArray
 
+from isomer import opencv
 from isomer.errors import ArgumentError, InputError, suggestion
 from isomer.media.detection import is_video
 from isomer.media.drawing.foreground import Layer
@@ -127,7 +128,7 @@ class GrayscaleBackground(Background):
 
     def render(self, image: Pixels, time: float, alpha: NDArray[np.uint8]) -> Pixels:
         """See `Background.render`."""
-        return np.asarray(cv2.transform(image, np.tile(LUMA, (3, 1))), image.dtype)
+        return opencv.transform(image, np.tile(LUMA, (3, 1)))
 
     def render_planes(self, image: Planes, time: float, alpha: NDArray[np.uint8]) -> Planes:
         """See `Background.render_planes`."""
@@ -180,7 +181,7 @@ class BlurBackground(Background):
 
     def render(self, image: Pixels, time: float, alpha: NDArray[np.uint8]) -> Pixels:
         """See `Background.render`."""
-        return np.asarray(cv2.resize(self._blur([image], alpha), alpha.shape[::-1]), image.dtype)
+        return opencv.resize(self._blur([image], alpha), alpha.shape[::-1])
 
     def render_planes(self, image: Planes, time: float, alpha: NDArray[np.uint8]) -> Planes:
         """See `Background.render_planes`."""
@@ -242,10 +243,10 @@ class LensBackground(Background):
         return self.radius or max(1, min(size[0] * float(self.aspect), size[1]) / _LENS_FRACTION)
 
 
-def _enlarge_planes(small: cv2.typing.MatLike, image: Planes) -> Planes:
+def _enlarge_planes(small: NDArray[Any], image: Planes) -> Planes:
     """Return the channels of a small YUV image at the sizes of the planes of another one."""
-    pairs = zip(cv2.split(small), image, strict=True)
-    return [np.asarray(cv2.resize(channel, plane.shape[::-1]), np.uint8) for channel, plane in pairs]
+    pairs = zip(opencv.split(small), image, strict=True)
+    return [opencv.resize(channel, plane.shape[::-1]) for channel, plane in pairs]
 
 
 class ImageBackground(Background):
@@ -288,8 +289,8 @@ class ImageBackground(Background):
         if (shape, in_planes) not in self._cutouts:
             rgba = self._image if self._image.shape[2] == 4 else cv2.cvtColor(self._image, cv2.COLOR_RGB2RGBA)
             fitted = fit_image(np.asarray(rgba, np.uint8), (shape[1], shape[0]), self._fit, self._aspect)
-            *colors, alpha = (np.asarray(channel, np.uint8) for channel in cv2.split(fitted))
-            rgb = np.asarray(cv2.merge([cv2.divide(color, alpha, scale=255) for color in colors]), np.uint8)
+            *colors, alpha = opencv.split(fitted)
+            rgb = opencv.merge([opencv.divide(color, alpha, scale=255) for color in colors])
             self._cutouts[shape, in_planes] = AlphaLayer(_to_cutout_planes(rgb, fitted) if in_planes else [rgb], alpha)
         return self._cutouts[shape, in_planes]
 
@@ -298,13 +299,13 @@ class ImageBackground(Background):
         sides = np.divide(self._image.shape[1::-1], (float(self._aspect), 1))
         width, height = np.ceil(sides * min(1, max_side / sides.max())).astype(int).tolist()
         image = resize_image(self._image, (width, height))
-        return image if image.shape[2] == 3 else np.asarray(cv2.cvtColor(image, cv2.COLOR_mRGBA2RGBA), np.uint8)
+        return image if image.shape[2] == 3 else opencv.convert_color(image, cv2.COLOR_mRGBA2RGBA)
 
 
 def _to_cutout_planes(rgb: NDArray[np.uint8], premultiplied: NDArray[np.uint8]) -> Planes:
     """Return the planes of a cutout; in its chroma, transparent pixels have no weight, or its edges would be gray."""
     *colors, alpha = cv2.split(halve(premultiplied))
-    halved = cv2.merge([cv2.divide(color, alpha, scale=255) for color in colors])
+    halved = cv2.merge([opencv.divide(color, alpha, scale=255) for color in colors])
     _, *chroma = cv2.split(cv2.transform(halved, to_yuv_matrix(Coding())[:3]))
     return [to_planes(rgb)[0], *(np.asarray(plane, np.uint8) for plane in chroma)]
 
@@ -364,9 +365,7 @@ def _repeat(source: FrameSource) -> Iterator[tuple[NDArray[np.uint8], float]]:
 
 def _premultiply(image: NDArray[np.uint8], alpha: NDArray[np.uint8] | None) -> NDArray[np.uint8]:
     """Return an image as RGBA with colors multiplied by alpha; without an alpha, the RGB image itself."""
-    return (
-        image if alpha is None else np.asarray(cv2.cvtColor(np.dstack([image, alpha]), cv2.COLOR_RGBA2mRGBA), np.uint8)
-    )
+    return image if alpha is None else opencv.convert_color(np.dstack([image, alpha]), cv2.COLOR_RGBA2mRGBA)
 
 
 def open_background(background: str | Path, fit: str, canvas: Canvas = Canvas()) -> Background:

@@ -12,6 +12,7 @@ import cv2
 import numpy as np
 from numpy.typing import NDArray
 
+from isomer import opencv
 from isomer.masks import find_window
 from isomer.media.drawing.spill import remove_spill
 from isomer.media.images.decoded import halve_window
@@ -38,12 +39,12 @@ def cut_out(image: Layer, alpha: NDArray[np.uint8]) -> list[NDArray[Any]]:
     estimates, up to 8 pixels around the object; farther pixels are black.
     """
     image, black = remove_spill(image, alpha), (0,) if len(image) == 1 else BLACK
-    near = np.asarray(cv2.dilate(alpha, np.ones((2 * _REACH + 1, 2 * _REACH + 1), np.uint8)), np.uint8)
+    near = opencv.dilate(alpha, np.ones((2 * _REACH + 1, 2 * _REACH + 1), np.uint8))
     alphas, nears = fit_to_planes(alpha, image), fit_to_planes(near, image)
     result = [np.full_like(plane, value) for plane, value in zip(image, black, strict=True)]
     for plane, mask, target in zip(image, alphas, result, strict=True):
         cv2.copyTo(plane, mask, target)
-    is_estimated = [np.asarray(cv2.min(*masks), np.uint8) for masks in zip(nears, map(np.invert, alphas), strict=True)]
+    is_estimated = [opencv.minimum(*masks) for masks in zip(nears, map(np.invert, alphas), strict=True)]
     for index, tiles, _, colors in _estimate_colors(image, alphas, is_estimated):
         _put(tiles, result[index], np.where(tiles.take(nears[index]) > 0, colors, black[index]))
     return result
@@ -55,7 +56,7 @@ def place_over(image: Layer, alpha: NDArray[np.uint8], background: Layer) -> lis
     alphas, result = fit_to_planes(alpha, image), [plane.copy() for plane in background]
     for plane, mask, target in zip(image, alphas, result, strict=True):
         cv2.copyTo(plane, mask, target)
-    is_soft = [np.asarray(cv2.inRange(mask, (1,), (254,)), np.uint8) for mask in alphas[:2]]
+    is_soft = [opencv.in_range(mask, (1,), (254,)) for mask in alphas[:2]]
     for index, tiles, opacity, colors in _estimate_colors(image, alphas, is_soft):
         behind = _take(tiles, background[index])
         _put(tiles, result[index], behind + opacity * (colors - behind))
@@ -103,7 +104,7 @@ def _share(opacity: Values) -> Values:
 
 def _estimate_sides(image: cv2.typing.MatLike, alpha: cv2.typing.MatLike) -> list[Values]:
     """Return smooth colors of the object and of the background in each cell, float32 [h, w, 4]: RGB and 1."""
-    colors = cv2.cvtColor(image.astype(np.float32), cv2.COLOR_RGB2RGBA)  # with a channel of ones, which sums weights
+    colors = opencv.convert_color(image.astype(np.float32), cv2.COLOR_RGB2RGBA)  # its channel of ones sums weights
     sides = [
         _normalize(spread_colors(_weigh(colors, cv2.LUT(side, _PURITY)))) for side in (alpha, cv2.bitwise_not(alpha))
     ]
@@ -111,7 +112,7 @@ def _estimate_sides(image: cv2.typing.MatLike, alpha: cv2.typing.MatLike) -> lis
     error = colors - sides[1] - _weigh(sides[0] - sides[1], opacity)
     for index, weight in enumerate((opacity, 1 - opacity)):
         fitted = sides[index] + _weigh(error, _share(weight))
-        sides[index] = _normalize(cv2.GaussianBlur(_weigh(fitted, weight + 1e-4), (3, 3), 0))
+        sides[index] = _normalize(opencv.gaussian_blur(_weigh(fitted, weight + 1e-4), (3, 3), 0))
     return sides
 
 
@@ -120,15 +121,15 @@ def spread_colors(sums: Values) -> Values:
     height, width = sums.shape[:2]
     if height == width == 1:
         return sums
-    coarser = spread_colors(np.asarray(cv2.pyrDown(sums), np.float32))
-    return np.asarray(cv2.scaleAdd(cv2.resize(coarser, (width, height)), _COARSER, sums), np.float32)
+    coarser = spread_colors(opencv.halve_smoothly(sums))
+    return opencv.scale_add(opencv.resize(coarser, (width, height)), _COARSER, sums)
 
 
-def _weigh(colors: cv2.typing.MatLike, weights: cv2.typing.MatLike) -> Values:
-    return np.asarray(cv2.multiply(colors, cv2.merge([weights] * 4)), np.float32)
+def _weigh(colors: Values, weights: cv2.typing.MatLike) -> Values:
+    return opencv.multiply(colors, cv2.merge([weights] * 4))
 
 
-def _normalize(sums: cv2.typing.MatLike) -> Values:
+def _normalize(sums: Values) -> Values:
     return _weigh(sums, 1 / sums[..., 3])
 
 

@@ -13,6 +13,7 @@ import cv2
 import numpy as np
 from numpy.typing import NDArray
 
+from isomer import opencv
 from isomer.masks import Window, create_disc, label_mask, probability_to_uint8
 from isomer.media.bars import has_blurred_bars
 from isomer.media.drawing.background import (
@@ -150,7 +151,7 @@ def render_labels(frame: SegmentedFrame, options: RenderOptions) -> LabelMap:
     adjusted = _adjust_mask(mask, frame, options)
     if options.invert:
         return (_invert(adjusted, frame) > 0).view(np.uint8)
-    return labels if adjusted is mask else np.asarray(cv2.copyTo(extend_labels(labels), adjusted), np.uint8)
+    return labels if adjusted is mask else opencv.copy_to(extend_labels(labels), adjusted)
 
 
 def render_probabilities(frame: SegmentedFrame, options: RenderOptions) -> NDArray[np.uint8]:
@@ -278,14 +279,14 @@ def _move_object(
 def _within_input(alpha: NDArray[np.uint8], frame: SegmentedFrame) -> NDArray[np.uint8]:
     if frame.input_alpha is None:
         return alpha
-    return np.asarray(cv2.multiply(alpha, frame.input_alpha, scale=1 / 255), np.uint8)
+    return opencv.multiply(alpha, frame.input_alpha, scale=1 / 255)
 
 
 def _render_alpha(frame: SegmentedFrame, options: RenderOptions, hides_object: bool = False) -> NDArray[np.uint8]:
     """Return the alpha of the layer in front: the object or, inverted, its surroundings."""
     alpha = adjust_alpha(frame.alpha_values(options.threshold), options)
     if options.feather:
-        softened = np.asarray(cv2.GaussianBlur(alpha, (0, 0), options.feather / 2), np.uint8)
+        softened = opencv.gaussian_blur(alpha, (0, 0), options.feather / 2)
         alpha = np.maximum(alpha, softened) if hides_object else softened  # which may lose thin parts
     if hides_object:
         alpha = render_cover(alpha, frame.shown)
@@ -334,7 +335,7 @@ def _draw_cutout(frame: SegmentedFrame, options: RenderOptions, image: Layer, co
     colors, alpha = stack(between, front) if between else (front.colors, alpha)
     if len(colors) > 1:
         return [*colors, alpha]
-    cutout = np.asarray(cv2.cvtColor(colors[0], cv2.COLOR_RGB2RGBA), image[0].dtype)
+    cutout = opencv.convert_color(colors[0], cv2.COLOR_RGB2RGBA)
     cv2.insertChannel(alpha * cutout.dtype.type(np.iinfo(cutout.dtype).max // 255), cutout, 3)
     if frame.input_alpha is not None and not between:  # in all bits of the image
         cutout[..., 3] = np.rint(cutout[..., 3] * (frame.input_alpha / np.float32(255)))
@@ -348,7 +349,7 @@ def premultiply(render: Renderer) -> Renderer:
         image = render(frame, options)
         white = np.iinfo(image.dtype).max
         alpha = cv2.cvtColor(cv2.extractChannel(image, 3), cv2.COLOR_GRAY2RGBA)  # its fourth channel is white
-        return np.asarray(cv2.multiply(image, alpha, scale=1 / white), image.dtype)
+        return opencv.multiply(image, alpha, scale=1 / white)
 
     return render_premultiplied
 
@@ -438,7 +439,7 @@ def adjust_alpha(alpha: NDArray[np.uint8], options: RenderOptions) -> NDArray[np
         areas = np.bincount(regions[alpha > 127], minlength=int(regions.max()) + 1)
         alpha = np.where((areas < options.min_area)[regions], np.uint8(0), alpha)
     if options.grow:
-        alpha = np.asarray(cv2.dilate(alpha, create_disc(options.grow)), np.uint8)
+        alpha = opencv.dilate(alpha, create_disc(options.grow))
     if options.shrink:
-        alpha = np.asarray(cv2.erode(alpha, create_disc(options.shrink)), np.uint8)
+        alpha = opencv.erode(alpha, create_disc(options.shrink))
     return alpha
