@@ -8,6 +8,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from isomer.errors import InputError
+from isomer.masks import label_mask
 from isomer.media.images import png
 from isomer.media.images.files import MAX_PIXELS, decode_palette, decode_unchanged, swap_red_and_blue, turn_upright
 
@@ -107,12 +108,12 @@ def is_patchwork(colors: NDArray[np.uint8], opaque: NDArray[np.bool_]) -> bool:
     Paint has few areas of each color on one thing. Only one color has many if that object is behind a fence.
     """
     areas = opaque & find_flat(colors)
-    count, regions = cv2.connectedComponents(areas.view(np.uint8), connectivity=4)
+    count, regions = label_mask(areas, connectivity=4)
     region_colors = np.zeros((count, 3), np.uint8)
     region_colors[regions[areas]] = colors[areas]
     _, counts = np.unique(region_colors[1:], axis=0, return_counts=True)
     things = opaque & find_flat(opaque.view(np.uint8))
-    thing_count = cv2.connectedComponents(things.view(np.uint8), connectivity=4)[0] - 1
+    thing_count = label_mask(things, connectivity=4)[0] - 1
     return bool(np.count_nonzero(counts > thing_count + _MAX_SPLITS) >= _MIN_RECURRING)
 
 
