@@ -26,7 +26,7 @@ jobs:
           python-version: | # the last one becomes python3
             3.15
             3.14
-      - uses: actions/setup-node@v6 # for axe-core
+      - uses: actions/setup-node@v6 # for the checks of the page
         with:
           node-version: 26
       - run: .ci/run
