@@ -20,7 +20,7 @@ _MIN_VALUE = 8  # of a plane, times 255; less changes nothing, so that a patch e
 _MAX_VALUE = 254  # where a map goes from 0 to 255 at once, the edges keep its steps
 _SURE = np.float32(0.9)  # lowest probability in an added flaw
 
-_Pixels = Probability | Mask | None
+type _Pixels = Probability | Mask | None
 
 
 def draw_target(layers: Layers, target: Target) -> Patch:

@@ -27,7 +27,7 @@ from isomer.options import QUALITY_PRESETS, QualityPreset
 from isomer.runtime import Runtime
 from isomer.runtime.networks.sam2 import Sam2
 
-ReadMask = Callable[[int], Mask]
+type ReadMask = Callable[[int], Mask]
 """Returns a mask of the frame at a position."""
 
 

@@ -29,7 +29,7 @@ _LEAD = 0.6  # weight of the next point's frames; it leaves room ahead of a movi
 # Costs per second: of losing all, of moving, of an acceleration of one length per second squared. A start costs once.
 _LOSS_COST, _MOVING_COST, _ACCELERATION_COST, _START_COST = 1000, 10, 2, 4
 
-_Profile = NDArray[np.float64]  # a value for each cell, or for each position of the viewport
+type _Profile = NDArray[np.float64]  # a value for each cell, or for each position of the viewport
 
 
 def plan_path(

@@ -7,7 +7,7 @@ from typing import NamedTuple
 from isomer.masks import Window
 from isomer.objects.tracking.named import Search
 
-SaveState = Callable[[int, Callable[[Path], None]], object]
+type SaveState = Callable[[int, Callable[[Path], None]], object]
 """Takes the position at which a run can go on, and a function that writes the tracker's state for that to a file."""
 
 

@@ -12,8 +12,6 @@ video. `threads` lets a step work ahead of the next one, and `timed_items` names
 changes a result.
 """
 
-from __future__ import annotations
-
 from collections.abc import Generator, Iterator
 from contextlib import closing
 from functools import partial

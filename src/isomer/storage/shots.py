@@ -17,7 +17,7 @@ from isomer.objects.tracked_object import FrameTime, LazyMaps
 from isomer.objects.video_objects import VideoObjects, label_shape
 from isomer.storage import Results
 
-AnyFrames = Iterable[Frame] | Iterable[NDArray[np.uint8]]
+type AnyFrames = Iterable[Frame] | Iterable[NDArray[np.uint8]]
 
 
 def read_images(frames: AnyFrames, times: Sequence[FrameTime], positions: range) -> Iterator[NDArray[np.uint8]]:

@@ -47,7 +47,7 @@ RESTART_INTERVAL = 75 * ANCHOR_INTERVAL
 """Frames after which tracking begins anew if that loses nothing, so that a shard can begin there."""
 MAX_DELAY = TRACKING.look_ahead + TRACKING.calm_distance + MAX_KEY_DISTANCE
 """Largest number of later frames on which a frame's map depends in this stage."""
-CreatePrompted = Callable[[KeyFrameTracker], PromptedGroup]
+type CreatePrompted = Callable[[KeyFrameTracker], PromptedGroup]
 """Returns the one object that a prompt shows."""
 
 

@@ -13,7 +13,7 @@ from isomer.objects.geometry import coverage, measure_thickness
 from isomer.objects.rules import TRACKING
 from isomer.system.prefetch import check_stop
 
-Propose = Callable[[bool], Probability]
+type Propose = Callable[[bool], Probability]
 """Runs the proposer on one frame or, given True, on its mirror image. Returns the frame's map, float32 of any size."""
 
 MIN_VOTES = 5
