@@ -11,9 +11,17 @@ them. A picture goes to `OUT/images` and its mask to `OUT/masks`.
 their images again if these are missing, so you need to keep only the masks and the two text files.
 
 The masks are model-labelled and many are wrong, so look at `OUT/sheet_*.jpg`. The number on a tile is that in
-`labels.tsv`. Reject or correct the wrong masks in a file, and run the command again with `--review FILE`;
-`docs/training.md` describes that file. `OUT/.features` makes corrections quick. It takes up to 4 MB per image, and you
-can delete it.
+`labels.tsv`. Reject or correct the wrong masks in a file, and run the command again with `--review FILE`. It has a line
+for each wrong mask. A name alone rejects the mask. Corrections follow it after a tab, in percent of the image's width
+and height:
+
+    40,55          adds the small thing at this point
+    10,20,60,90    adds the thing in this box: left, top, right, bottom; points on it may follow
+    -40,55         a leading minus removes the thing instead
+    o              closes holes and narrow gaps
+    =              discards what the detector has found
+
+`OUT/.features` makes corrections quick. It takes up to 4 MB per image, and you can delete it.
 """
 
 import hashlib

@@ -1,7 +1,7 @@
 """The file in which a review of the sheets rejects or corrects masks.
 
 Each line has the name of a file without its suffix. A name alone rejects its mask. A tab and corrections may follow,
-with spaces between them. `docs/training.md` lists them.
+with spaces between them. `isomer.recipes.label_clips` lists them.
 """
 
 import re
