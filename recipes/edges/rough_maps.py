@@ -7,22 +7,20 @@ import numpy as np
 
 from isomer.datasets.synthetic.scene import Image
 from isomer.flow.frame_window import HeldFrames
-from isomer.masks import Mask, Probability, iou
+from isomer.flow.interpolation import interpolate_frame
+from isomer.masks import Mask, Probability, to_probability
 from isomer.media import Frame
-from isomer.objects.filling.filler import Filler
-from isomer.objects.geometry import box_around, spread_points
-from isomer.objects.tracking.close_up import CloseUp, place_window
-from isomer.objects.tracking.key_tracker import KeyFrameTracker
-from isomer.objects.tracking.track import Track
+from isomer.objects.tracking.close_up import place_window
 from isomer.pipeline import Segmenter
 from isomer.runtime.networks.hair import widen_map
-from isomer.runtime.networks.sam2 import SIDE, SMALL_SIDE, Memory, load_sam2
+from isomer.runtime.networks.sam2 import load_sam2
+from isomer.tracking.references import Finder, Reference
 
 MapScene = Callable[[np.random.Generator, Sequence[Image], Mask], Sequence[Probability]]
 """Function from three frames, and the object's mask in the second, to the maps of the first two."""
 
 _SIZES = 128, 192  # of the stream; they are small, because a scene is only a part of a frame
-_SMALL = 0.75  # fraction of the scenes that get small close-ups, for the same reason
+_HAIR_SHAPE = 48, 48  # of the map of hair
 _KEYED = 0.3  # fraction whose second frame is a key frame; in the others it is filled in
 
 
@@ -33,26 +31,20 @@ def map_by_stream(rng: np.random.Generator, images: Sequence[Image], _: Mask) ->
 
 def map_by_tracker(rng: np.random.Generator, images: Sequence[Image], mask: Mask) -> list[Probability]:
     """Return the tracker's maps, with the mistakes of its memory and its flow; see `MapScene`."""
-    side, last = SMALL_SIDE if rng.random() < _SMALL else SIDE, 1 if rng.random() < _KEYED else 2
-    frames = HeldFrames(cached_frames=len(images))
-    for position, image in enumerate(images):
+    # The reference is the mirror image, because in a video it shows the object from another side too.
+    frames, mirrored = HeldFrames(cached_frames=len(images)), np.ascontiguousarray(mask[:, ::-1])
+    for position, image in enumerate([*images, np.ascontiguousarray(images[1][:, ::-1])]):
         frames.add(position, Frame(position, image, 0.0, ""))
-    # The first outline is of the mirror image, because in a video it shows the object from another side too.
-    track = Track([_outline(np.ascontiguousarray(images[1][:, ::-1]), mask[:, ::-1].copy(), side)], {})
-    tracker = KeyFrameTracker(load_sam2(), frames, side)
-    tracker.advance([track], last, 0, mask)
-    tracker.advance([track], 0, last, mask)
-    keys = tracker.finish([track], 0), tracker.finish([track], last)
-    filler = Filler()
-    filled = [*filler(frames, *keys), filler.draw(frames, keys[1])]
-    return [widen_map(united, hair) for united, _, hair in filled[:2]]
+    finder, window = Finder(frames, load_sam2()), place_window(mask)
+    reference = Reference.from_mask(len(images), place_window(mirrored), mirrored)
 
-
-def _outline(image: Image, mask: Mask, side: int) -> Memory:
-    """Return the memory of SAM 2's best outline of a mask."""
-    close_up, points = CloseUp(load_sam2(), image, place_window(mask), mask.shape, side), spread_points(mask, 5)
-    candidates = close_up.decode(points, box=box_around(mask)) + close_up.decode(points)
-    return close_up.memorize(max(candidates, key=lambda candidate: iou(candidate.mask, mask)).logits)
+    last = 1 if rng.random() < _KEYED else 2
+    found = [finder.find(Reference.from_mask(position, window, mask), [reference], 1) for position in (0, last)]
+    before, now = (to_probability(key.logits) for key in found)
+    if last == 2:
+        now = interpolate_frame(before, now, frames.between(0, 1, 2))
+    hair = finder.read_close_up(0, found[0].window).find_hair(before, _HAIR_SHAPE)
+    return [widen_map(before, hair), widen_map(now, hair)]
 
 
 @cache
