@@ -8,7 +8,8 @@ from optional_packages import needs_onnxruntime
 from isomer import Segmenter
 from isomer.datasets.synthetic.car_scene import draw_scene
 from isomer.flow.correspondence import Correspondence
-from isomer.objects.filling.detail import DetailRefiner, find_close_ups
+from isomer.objects.filling.close_ups import find_close_ups
+from isomer.objects.filling.detail import DetailRefiner
 from isomer.runtime import Runtime
 
 
@@ -98,7 +99,22 @@ def test_any_frame_and_map_give_probabilities(refiner, shape, window):
 
 @pytest.mark.parametrize(("columns", "count"), [((), 0), ((100, 200), 1), ((100, 500), 2), ((70, 230, 390, 550), 3)])
 def test_neighbors_share_a_close_up_and_a_crowd_gets_three(columns, count):
-    assert len(list(find_close_ups(draw_figures(*columns)[1]))) == count
+    assert len(find_close_ups(draw_figures(*columns)[1])) == count
+
+
+def test_a_row_of_dancers_is_divided_and_none_is_left_out():
+    mask, covered = draw_figures(110, 210, 310, 410, 510)[1], np.zeros((240, 640), bool)
+    for box in find_close_ups(mask):
+        (top, left), (bottom, right) = np.rint(box * mask.shape).astype(int)
+        covered[top:bottom, left:right] = True
+        assert right - left < 250  # two dancers
+    assert covered[mask].all()
+
+
+def test_crumbs_near_an_object_cost_no_close_ups():
+    mask = draw_figures(300)[1]
+    mask[100:103, 215:218] = mask[20:23, 300:303] = True
+    assert len(find_close_ups(mask)) == 1
 
 
 @pytest.mark.heavy

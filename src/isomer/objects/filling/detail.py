@@ -1,6 +1,6 @@
 """Add limbs, gaps and exact outlines to probability maps: a small network reads a close-up of each object."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from typing import Any
 
 import cv2
@@ -13,14 +13,12 @@ from isomer.flow.warp import pixel_grid, resize_map
 from isomer.masks import Probability, Window, to_probability
 from isomer.media.images.decoded import DecodedImage, as_decoded
 from isomer.media.images.resize import downscale, network_size
+from isomer.objects.filling.close_ups import Corners, find_close_ups
 from isomer.runtime import Runtime
 from isomer.runtime.machine import count_streams, usable_cores
 from isomer.runtime.network import Inputs, NetworkFunction, load_network
 
 _STRIDE = 32  # the side of a close-up is a multiple of it
-_MARGIN = 0.1  # space around an object, as a fraction of its longer side
-_MIN_MARGIN = 0.03  # and as a fraction of the square root of the frame's area
-_MAX_CLOSE_UPS = 3  # per frame, so that a crowd takes no longer than that
 
 KnownMap = tuple[Probability, Correspondence]
 """The refined map of another frame, and the correspondence to that frame."""
@@ -96,16 +94,14 @@ class DetailRefiner:
         self(np.zeros((1, 1, 3), np.uint8), np.ones((1, 1), np.float32))
 
 
-def _crop_cues(
-    neighbors: Sequence[Correspondence], rough: Probability, box: NDArray[np.float64], side: int
-) -> NDArray[np.uint8]:
+def _crop_cues(neighbors: Sequence[Correspondence], rough: Probability, box: Corners, side: int) -> NDArray[np.uint8]:
     if not neighbors:
         return np.zeros((side, side, CUES), np.uint8)
     shape = neighbors[0].confidence.shape
     return downscale(compute_motion_cues(neighbors, resize_map(rough, *shape), _to_window(box, shape)), (side, side))
 
 
-def _carry_known(known: Sequence[KnownMap], box: NDArray[np.float64], side: int) -> NDArray[np.float32]:
+def _carry_known(known: Sequence[KnownMap], box: Corners, side: int) -> NDArray[np.float32]:
     """Return other frames' maps as they lie in a box: 1 is the object, -1 the background, 0 where the flow fails."""
     total, weights = np.zeros((2, side, side), np.float32)
     (top, left), (height, width) = box[0], (box[1] - box[0]) / side
@@ -127,25 +123,7 @@ def _look_up(values: NDArray[np.float32], x: NDArray[Any], y: NDArray[Any]) -> N
     return np.asarray(found, np.float32)
 
 
-def find_close_ups(mask: NDArray[np.bool_]) -> Iterator[NDArray[np.float64]]:
-    """Yield boxes around the largest objects, [[top, left], [bottom, right]] as fractions of the mask's sides.
-
-    Regions that are near each other share a box, because they may be parts of one object.
-    """
-    surroundings = np.zeros(mask.shape, np.uint8)
-    for x, y, width, height in _find_boxes(mask.view(np.uint8)):
-        margin = round(max(_MARGIN * max(width, height), _MIN_MARGIN * mask.size**0.5))
-        surroundings[max(y - margin, 0) : y + height + margin, max(x - margin, 0) : x + width + margin] = 1
-    boxes = sorted(_find_boxes(surroundings), key=lambda box: -box[2] * box[3])
-    for x, y, width, height in boxes[:_MAX_CLOSE_UPS]:
-        yield np.array([(y, x), (y + height, x + width)]) / mask.shape
-
-
-def _find_boxes(mask: NDArray[np.uint8]) -> Iterator[cv2.typing.Rect]:
-    return map(cv2.boundingRect, cv2.findContours(mask, cv2.RETR_EXTERNAL, cv2.CHAIN_APPROX_SIMPLE)[0])
-
-
-def _to_window(box: NDArray[np.float64], shape: tuple[int, ...]) -> Window:
+def _to_window(box: Corners, shape: tuple[int, ...]) -> Window:
     """Return the rows and columns of a box in an image of this shape, at least one of each."""
     (top, left), (bottom, right) = np.rint(box * shape).astype(int).tolist()
     bottom, right = max(bottom, 1), max(right, 1)
