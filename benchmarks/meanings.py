@@ -7,7 +7,8 @@ MATTES/SET/NAME has the output of `isomer segment --format mattes` for each vide
 `flaws.tsv`, as model-labelled polygons for the mattes of 0.8.0.
 
 A meaning is right if it mends half of the flaw, and if at most a quarter of what it changes was right before. Every
-other video belongs to the half `fitting`. With `--fit`, the weights of the ranking are fitted on that half.
+other video belongs to the half `fitting`. With `--fit`, the weights of the ranking are fitted on that half, with a
+click near the middle of each flaw and one anywhere on it.
 """
 
 import argparse
@@ -64,6 +65,12 @@ def to_map(values: np.ndarray, frame: Frame) -> np.ndarray:
     return cv2.resize(values, choose_map_shape(frame)[::-1], interpolation=cv2.INTER_AREA)
 
 
+def choose_point(pixels: Mask, random: np.random.Generator) -> Point:
+    """Return one of some pixels."""
+    row, column = random.choice(np.argwhere(pixels))
+    return (column + 0.5) / pixels.shape[1], (row + 0.5) / pixels.shape[0]
+
+
 def find_flaws(video: Path, true_masks: Path, mattes: Path) -> list[Flaw]:
     """Return some flaws of a video with true masks, each clicked somewhere near its middle."""
     random, flaws = np.random.default_rng(0), []
@@ -82,8 +89,7 @@ def find_flaws(video: Path, true_masks: Path, mattes: Path) -> list[Flaw]:
                 if reach[region].max() < _MIN_REACH or not _MIN_AREA <= region.sum() <= _MAX_AREA * (true > 0).sum():
                     continue
                 if (depth := depth_in(region)).max() >= _MIN_DEPTH:
-                    row, column = random.choice(np.argwhere(depth >= 0.75 * depth.max()))
-                    point = (column + 0.5) / shown.shape[1], (row + 0.5) / shown.shape[0]
+                    point = choose_point(depth >= 0.75 * depth.max(), random)
                     flaws.append(Flaw(mattes.name, frame, shown, adds, point, region, grow(may_change, _TOLERANCE)))
     # A person is likelier to click a larger flaw.
     return sorted(flaws, key=lambda flaw: random.exponential() / flaw.region.sum())[:_FLAWS_PER_VIDEO]
@@ -137,6 +143,12 @@ def click(flaw: Flaw, sam: Sam2) -> Trial:
     return Trial(flaw, search, search.propose(sam))
 
 
+def move_click(flaw: Flaw) -> Flaw:
+    """Return a flaw that is clicked anywhere but on its very rim, as people also do."""
+    depth = depth_in(flaw.region)
+    return flaw._replace(point=choose_point(depth >= min(_MIN_DEPTH, depth.max()), np.random.default_rng(0)))
+
+
 def fit_weights(trials: Sequence[Trial]) -> Traits:
     """Return the weights under which the right proposals of each click are likeliest, by Newton's method."""
     traits = [np.array([proposal.traits for proposal in trial.proposals]) for trial in trials]
@@ -163,16 +175,17 @@ def format_row(name: str, trials: Sequence[Trial], weights: Traits) -> str:
     return f"| {name} | {len(trials)} | " + " | ".join(f"{100 * mean:.0f}" for mean in np.mean(scores, 0)) + " |"
 
 
-def report(sets: dict[str, list[Trial]], fits: bool) -> None:
+def report(sets: dict[str, list[Trial]], sam: Sam2, fits: bool) -> None:
     """Print the scores of both halves, and of each set."""
     videos = sorted({(name, trial.flaw.video) for name, trials in sets.items() for trial in trials})
     fitting, other = (
         [trial for name, video in videos[first::2] for trial in sets[name] if trial.flaw.video == video]
         for first in (0, 1)
     )
-    weights = fit_weights(fitting) if fits else WEIGHTS
+    moved = [click(move_click(trial.flaw), sam) for trial in fitting]
+    weights = fit_weights(fitting + moved) if fits else WEIGHTS
     print(f"{weights}\n\n| | clicks | first is right | one of three is | first takes too much |\n|" + " --- |" * 5)
-    for name, trials in {"fitting": fitting, "the other half": other, **sets}.items():
+    for name, trials in {"fitting": fitting, "fitting, anywhere": moved, "the other half": other, **sets}.items():
         print(format_row(name, trials, weights))
 
 
@@ -184,7 +197,7 @@ def main() -> None:
     parser.add_argument("--fit", action="store_true", help="fit the weights")
     arguments = parser.parse_args()
     sam, sets = load_sam2(Runtime()), collect_flaws(arguments.data, arguments.mattes)
-    report({name: [click(flaw, sam) for flaw in flaws] for name, flaws in sets.items()}, arguments.fit)
+    report({name: [click(flaw, sam) for flaw in flaws] for name, flaws in sets.items()}, sam, arguments.fit)
 
 
 if __name__ == "__main__":

@@ -8,10 +8,13 @@ from numpy.typing import NDArray
 
 from isomer.corrections.parts import grow
 from isomer.masks import Logits, Mask
+from isomer.objects.geometry import coverage
 
 _LEVELS = 16  # of each channel in a histogram
 _UNSEEN = 2e-4  # share that a color gets although no pixel has it
 _EDGE = 40  # distance of two RGB colors from which on they are clearly different
+_SAME_COLOR = 7  # distance in CIELAB up to which two colors are one
+_AROUND, _MIN_AROUND = 8, 0.3  # pixels around a thing, and the fraction of them that a gap's color has
 _CONTRAST, _MAX_GAIN = 200, 4  # levels that the colors of a close-up are stretched to, and by what factor at most
 _WEIGHT_FOR, _WEIGHT_AGAINST = 0.5, 2.0  # of a log ratio, as a logit; a missed pixel does less harm than a wrong one
 
@@ -41,6 +44,12 @@ def compare_colors(image: NDArray[np.uint8], sample: Mask) -> NDArray[np.float32
     lab = cv2.cvtColor(image / np.float32(255), cv2.COLOR_RGB2Lab)
     differences = cv2.GaussianBlur(lab, (0, 0), 0.7) - np.median(lab[sample], 0)
     return np.asarray(np.linalg.norm(differences, axis=2), np.float32)
+
+
+def is_gap(distances: NDArray[np.float32], thing: Mask, background: Mask) -> bool:
+    """Return whether the color of `compare_colors` is that of the background around a thing, and not its own."""
+    is_alike = distances < _SAME_COLOR
+    return coverage(is_alike, background & grow(thing, _AROUND)) > _MIN_AROUND and coverage(is_alike, thing) < 0.5
 
 
 def raise_contrast(image: NDArray[np.uint8], colors: NDArray[np.uint8]) -> NDArray[np.uint8]:

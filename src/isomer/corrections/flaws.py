@@ -12,7 +12,7 @@ from typing import NamedTuple
 import numpy as np
 from numpy.typing import NDArray
 
-from isomer.corrections.color_evidence import ColorModel, compare_colors, measure_edge, raise_contrast
+from isomer.corrections.color_evidence import ColorModel, compare_colors, is_gap, measure_edge, raise_contrast
 from isomer.corrections.parts import RIM, SCRAP, find_scraps, grow, select_touching, surround
 from isomer.masks import Logits, Mask, find_window, iou, touched_regions
 from isomer.media.images.resize import downscale
@@ -30,7 +30,7 @@ _MIN_COLOR_AREA = 60  # pixels of a region of one color; less is a blot of some 
 _COLOR_WEIGHT = 0.5  # of the evidence of colors, which one point gives less surely than a corrected flaw
 _USUAL_AREA = 0.001  # of a flaw, as a fraction of the square of the frame's diagonal
 _CENTRAL = 0.8  # depth of a click in a flaw, as a fraction of the largest, from which on it is in the middle
-_MAJORITY = 0.55  # of the proposals that a pixel of the first flaw needs; to take too little does less harm
+_MAJORITY = 0.6  # of the proposals that a pixel of the first flaw needs; to take too little does less harm
 _SAME_FLAW = 0.5  # IoU from which on two proposals are one meaning
 _MAX_FLAWS = 4
 
@@ -42,11 +42,14 @@ class Traits(NamedTuple):
     edge: float  # fraction of its outline that is an edge of colors or of the mask
     is_attached: float  # whether it borders on the outline of the mask
     is_cut_off: float  # whether it reaches the border of its close-up
+    has_gap: float  # whether the click is on the background that shows through it
     smallness: float  # square of the logarithm of its area in `_USUAL_AREA`, if it is smaller
     doubtful_size: float  # that logarithm if it is larger, times the fraction of its outline that is no edge
 
 
-WEIGHTS = Traits(centrality=7.5, edge=1.9, is_attached=1.0, is_cut_off=-1.4, smallness=-0.4, doubtful_size=-2.4)
+WEIGHTS = Traits(
+    centrality=7.1, edge=2.4, is_attached=0.9, is_cut_off=-1.0, has_gap=-1.3, smallness=-0.6, doubtful_size=-2.1
+)
 
 
 class Proposal(NamedTuple):
@@ -75,6 +78,7 @@ class FlawSearch:
         self._clicked = draw_points([point], shown.shape, 1)
         self._near = grow(self._clicked, SPOT) & changeable
         self._spot = self._clicked if changeable[self._clicked].all() else self._near
+        self._distances = compare_colors(self._small, self._spot)
 
     def propose(self, sam: Sam2) -> list[Proposal]:
         """Return SAM 2's proposals in all close-ups, and the regions of the clicked color in the widest."""
@@ -112,9 +116,8 @@ class FlawSearch:
 
     def _list_color_regions(self, inside: Mask) -> Iterator[Mask]:
         """Yield the regions of the clicked color within some pixels, from the purest on, with their small holes."""
-        distances = compare_colors(self._small, self._spot)
         for tolerance in _TOLERANCES:
-            region = touched_regions(inside & self._changeable & (distances < tolerance), self._spot)
+            region = touched_regions(inside & self._changeable & (self._distances < tolerance), self._spot)
             if (area := np.count_nonzero(region)) >= _MIN_COLOR_AREA:
                 yield region | find_scraps(self._changeable & ~region, region, SCRAP * area)
 
@@ -137,6 +140,7 @@ class FlawSearch:
             edge=edge,
             is_attached=coverage(~changeable, grow(flaw, RIM + 1) & ~flaw) > 0.02,
             is_cut_off=bool((flaw & border[part]).any()),
+            has_gap=not self._adds and is_gap(self._distances[part], flaw, ~self._shown[part]),
             smallness=min(size, 0) ** 2,
             doubtful_size=max(size, 0) * (1 - edge),
         )

@@ -16,7 +16,7 @@ from isomer.corrections.witnesses import REACH, Mark, Memories, compare_pixels, 
 from isomer.flow import DISFlow
 from isomer.flow.cuts import is_repeated
 from isomer.flow.warp import locate_sources, look_up
-from isomer.masks import Logits, Mask, Probability, iou
+from isomer.masks import Logits, Mask, Probability, iou, touched_regions
 from isomer.objects.geometry import coverage
 from isomer.objects.tracking.close_up import CloseUp
 
@@ -160,6 +160,7 @@ class FlawFollower:
         frame = _Frame(position, stored, close_up, arrival, known, np.zeros_like(place))
         thing, evidence = self._weigh(frame, [arrival.memories, partner.memories if partner else Memories()], place)
 
+        place = self._catch_up(place, thing) if coverage(arrival.belief > 0, place) < 0.5 else place
         shape = self._rigid.find(arrival.image) if self._rigid else None
         if shape is not None and iou(shape > 0.5, thing > 0) > _SAME_SHAPE:
             frame.shape, place = shape, shape > 0.5
@@ -177,11 +178,11 @@ class FlawFollower:
             # The stored mask may have a part of the thing by now, which it may lose again.
             place = found | ((thing > _RECOGNIZED) & grow(place, RIM))
             memories = memories._replace(thing=memorize(close_up, place, mark.memories.thing))
-            trail = trail._replace(place=place, belief=place.astype(np.float32))
+            trail = trail._replace(belief=place.astype(np.float32))
         if mark.memories.corrected:
             corrected = stored.mask | found if mark.adds else stored.mask & ~found
             memories = memories._replace(corrected=memorize(close_up, corrected, mark.memories.corrected))
-        return frame, trail._replace(memories=memories)
+        return frame, trail._replace(place=place, memories=memories)
 
     def _look_back(self, waiting: list[_Frame], trail: _Trail) -> None:
         """Add to the flaws of some frames what they have in common with the frames before and the one after them."""
@@ -191,8 +192,16 @@ class FlawFollower:
             if frame.shape is not None or coverage(frame.flaw | ~frame.stored.changeable, place) > _MIN_MENDED:
                 continue
             frame.known = frame.known + _AFTER_WEIGHT * trail.belief
-            _, evidence = self._weigh(frame, [trail.memories, waiting[0].arrival.memories], place)
+            thing, evidence = self._weigh(frame, [trail.memories, waiting[0].arrival.memories], place)
+            trail = trail._replace(place=self._catch_up(trail.place, thing))
+            place = place | trail.place
             frame.flaw = frame.flaw | self._find(frame, evidence, place, is_between=True)
+
+    def _catch_up(self, place: Mask, thing: Logits) -> Mask:
+        """Return the marked thing if SAM 2 is sure of it near a place, which the flow alone may have left behind."""
+        seen = touched_regions(thing > 0, grow(place, self._reach))
+        is_same = self._area / 2 < np.count_nonzero(seen) < 2 * self._area and thing[seen].mean() > _RECOGNIZED
+        return seen if is_same else place
 
     def _weigh(self, frame: _Frame, others: list[Memories], place: Mask) -> tuple[Logits, Logits]:
         """Return the logits of the flaw as a thing, and the evidence that a pixel is wrong."""
@@ -204,6 +213,8 @@ class FlawFollower:
     def _find(self, frame: _Frame, logits: Logits, place: Mask, is_between: bool = False) -> Mask:
         """Return the flaw of a frame, given the evidence and where it is expected; nothing if that is in doubt."""
         colors = self._mark.colors.weigh(frame.arrival.image, place.shape)
+        is_known = frame.known > _MAX_DENIAL
+        colors[is_known] = colors[is_known].clip(0)  # half of a mug has the colors of the other half
         evidence, near, stored = logits + colors, grow(place, RIM), frame.stored
         differs = (evidence > 0) & stored.changeable
         touching = select_touching(differs, near, stored.mask & ~differs, rim=1)
@@ -213,7 +224,7 @@ class FlawFollower:
         has_spread = coverage(near, touching) < _MIN_SHARE or area > _MAX_GROWTH * max(self._area, int(place.sum()))
         if is_sure and not has_spread:
             return flaw
-        return flaw & (near if is_between else frame.known > _MAX_DENIAL)
+        return flaw & (near if is_between else is_known)
 
     def _sweep(self, background: Mask, stored: StoredFrame) -> Mask:
         """Return the background of a removal if it has faint specks, which are too small to be found as a flaw."""

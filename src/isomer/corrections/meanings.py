@@ -6,11 +6,13 @@ from typing import NamedTuple
 
 import numpy as np
 
+from isomer.corrections.color_evidence import compare_colors, is_gap
 from isomer.corrections.flaws import SPOT, FlawSearch
 from isomer.corrections.layers import FAINT, SAME_OBJECT, Layers
 from isomer.corrections.object_tracker import WholeObjectTracker
 from isomer.corrections.parts import RIM, grow
 from isomer.masks import Mask, iou, touched_regions
+from isomer.media.images.resize import downscale
 from isomer.objects.geometry import (
     Point,
     cell_at,
@@ -127,12 +129,18 @@ class Click:
         layers, area = self._layers, np.count_nonzero(whole)
         others = layers.main_mask & ~grow(whole, 2 * RIM)
         smaller, larger = sorted((area, np.count_nonzero(others)))
-        if smaller < RULES.min_share * (larger if self._adds else area) or not smaller:
+        if smaller < RULES.min_share * (larger if self._adds else area) or not smaller or self._is_in_gap(whole):
             return False
         is_attached = contact(whole, grow(others, 2 * RIM)) > _MAX_CONTACT
         if iou(whole, layers.mask_of(layers.find_owner(whole))) > SAME_OBJECT:  # the tracker has told it apart
             return self.is_well_inside(whole) if is_attached else self._is_deep_in(whole)
         return not is_attached and self.is_well_inside(whole) and not self._joins(others, whole)
+
+    def _is_in_gap(self, whole: Mask) -> bool:
+        """Whether it removes, and is on the background that shows through a whole."""
+        height, width = whole.shape
+        image = downscale(self._tracker.shot.image(self._position), (width, height))
+        return not self._adds and is_gap(compare_colors(image, self._spot), whole, ~self._layers.mask)
 
     def _joins(self, others: Mask, whole: Mask) -> bool:
         """Whether SAM 2 counts a whole to the object beside it, as it does with the half of a horse behind a post."""

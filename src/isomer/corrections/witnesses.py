@@ -12,8 +12,9 @@ import cv2
 import numpy as np
 from numpy.typing import NDArray
 
+from isomer import opencv
 from isomer.corrections.color_evidence import ColorModel
-from isomer.corrections.parts import grow, surround
+from isomer.corrections.parts import RIM, grow, surround
 from isomer.flow.shot import Shot
 from isomer.masks import Logits, Mask, Probability, find_window, iou
 from isomer.media.images.resize import downscale
@@ -28,6 +29,7 @@ _MARGIN = 10  # around a flaw in its close-up, as a multiple of half its thickne
 _MARGINS = 0.05, 0.1  # its limits, as fractions of the frame's diagonal
 _THING_WEIGHT = 0.3  # of the logits of the flaw as a thing, beside those of the corrected object
 _SAME_FLAW = 0.3  # IoU from which on two marks mean one flaw
+_RESTING = 0.25, 0.5  # fractions of a flaw's edges that look as before, between which it begins to be at rest
 _SAME, _CHANGED = 4, 12  # levels of a color up to which a pixel looks as before, and from which on it does not
 
 
@@ -55,6 +57,8 @@ class Mark:
         self.diagonal = math.hypot(*flaw.shape)
         self._margin = float(np.clip(_MARGIN * depth_in(flaw).max(), *np.multiply(_MARGINS, self.diagonal)))
         self.image, self.close_up = self.read_image(position), self.look(position, flaw)
+        contrast = opencv.morphology(self.image, cv2.MORPH_GRADIENT, np.ones((3, 3), np.uint8)).max(2)
+        self._edges = np.square(contrast + np.float32(1)) * grow(flaw, RIM)
         self.colors = ColorModel(self.image, [flaw], draw_box(self.close_up.window, flaw.shape) & (corrected != adds))
         # About something apart from it, the object tells nothing.
         is_attached = (corrected & ~flaw & grow(flaw, REACH * self.diagonal)).any()
@@ -73,7 +77,10 @@ class Mark:
 
     def find_at_rest(self, image: NDArray[np.uint8]) -> Probability:
         """Return how surely each marked pixel still shows the same in another image."""
-        return compare_pixels(self.flaw.astype(np.float32), self.image, image)
+        # A plain wall looks the same after the thing has left it, so the edges decide whether it rests.
+        resting = compare_pixels(self._edges, self.image, image).sum() / self._edges.sum()
+        belief = self.flaw * np.float32(np.interp(resting, _RESTING, (0, 1)))
+        return compare_pixels(belief, self.image, image)
 
     def is_same_flaw(self, other: Mark) -> bool:
         """Return whether SAM 2 finds this flaw where another one is marked."""

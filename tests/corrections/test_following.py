@@ -1,0 +1,95 @@
+"""A followed correction leaves no gaps, and lists only the frames in which it can be seen."""
+
+from itertools import count
+
+import numpy as np
+import pytest
+from drawn_objects import BLUE, HEIGHT, RED, WIDTH, MovingBox, render_boxes
+from flawed_results import store_labels
+
+from isomer import Session
+from isomer.media.annotations.rle import encode_rle
+from isomer.objects.corrections import Correction, Stroke
+
+BODY = MovingBox(RED, (60, 100), lambda n: (20, 10 + 3 * n))  # a repeated frame would just get the last patch
+
+pytestmark = pytest.mark.usefixtures("color_sam")
+
+
+def open_session(thing, has_flaw):
+    """Return a session that has a thing beside the body in some frames, and where that is."""
+    frames, truth = zip(*render_boxes([BODY, thing], len(has_flaw)), strict=True)
+    labels = [np.uint8([0, 1, is_wrong])[each] for each, is_wrong in zip(truth, has_flaw, strict=True)]
+    return Session([frame.image for frame in frames], store_labels(labels)), np.equal(truth, 2)
+
+
+def remove(frame, x, y, **limits):
+    return Correction(frame, remove=((x / WIDTH, y / HEIGHT),), **limits)
+
+
+def list_frames_with(session, pixels):
+    return [n for n, mask in enumerate(session.masks()) if mask[pixels[n]].mean() > 0.1]
+
+
+@pytest.mark.parametrize("blind", [{2}, {1, 2, 3, 4}])
+def test_frames_in_which_the_tracker_misses_a_flaw_get_it_from_both_sides(color_sam, blind):
+    calls = count(1)
+
+    def miss(features, points, decode=color_sam.decode_batch):
+        is_visible = next(calls) not in blind
+        return [[each._replace(is_visible=is_visible) for each in answer] for answer in decode(features, points)]
+
+    session, thing = open_session(MovingBox(BLUE, (24, 24), lambda n: (150 + 6 * n, 80)), [True] * 7)
+    color_sam.decode_batch = miss
+    session.add(remove(0, 162, 92))
+    assert list_frames_with(session, thing) == []
+
+
+def test_an_erased_half_of_a_thing_at_rest_stays_away():
+    """To the tracker, the object has both halves."""
+    frames, truth = zip(*render_boxes([BODY, MovingBox(BLUE, (80, 60), lambda n: (180, 60))], 5), strict=True)
+    session = Session([frame.image for frame in frames], store_labels([np.uint8(each == 2) for each in truth]))
+    session.add(Correction(2, brush=Stroke(((250 / WIDTH, 0.2), (250 / WIDTH, 0.8)), 30 / HEIGHT, erase=True)))
+    masks = np.array(list(session.masks()))
+    assert not masks[:, :, 224:].any()
+    assert masks[:, 62:118, 182:214].all()
+
+
+def test_a_thing_that_comes_in_front_of_an_erased_one_stays():
+    speck, passing = MovingBox(BLUE, (24, 24), lambda n: (200, 80)), MovingBox(RED, (60, 60), lambda n: (180, 60))
+    passing.position = lambda n: (180, 60) if n == 2 else None
+    frames, truth = zip(*render_boxes([BODY, speck, passing], 5), strict=True)
+    session = Session([frame.image for frame in frames], store_labels([np.uint8(each > 0) for each in truth]))
+    session.add(remove(0, 212, 92))
+    np.testing.assert_array_equal(list(session.masks()), np.isin(truth, (1, 3)))
+
+
+@pytest.mark.parametrize(("first_x", "left"), [(162, []), (None, [0, 1, 2])], ids=["two marks", "one mark"])
+def test_a_second_mark_of_a_flaw_mends_all_frames_between_both(first_x, left):
+    has_flaw = [n < 3 or n > 13 for n in range(16)]
+    session, thing = open_session(MovingBox(BLUE, (24, 24), lambda n: (150 + 3 * n, 80)), has_flaw)
+    if first_x:
+        session.add(remove(0, first_x, 92, end=0))
+    session.add(remove(15, 207, 92))
+    assert list_frames_with(session, thing) == left
+
+
+def test_frames_that_only_lose_a_trace_are_not_listed():
+    session, thing = open_session(MovingBox(BLUE, (24, 24), lambda n: (150, 80)), [True] * 5)
+    for position in 3, 4:
+        values = np.where(thing[position], np.uint8(30), session.results.maps[position])
+        session.results.store_frame(position, values, None, np.uint8(values > 127))
+    session.add(remove(0, 162, 92))
+    session.finish()
+    assert np.array(session.results.maps)[thing].max() <= 1
+    assert session.list_changed_frames(1) == [(0, 2)]
+
+
+def test_a_frame_with_a_painted_mask_gets_a_later_correction_of_another_place():
+    session, thing = open_session(MovingBox(BLUE, (24, 24), lambda n: (150, 80)), [True] * 4)
+    painted = session.mask(2)
+    painted[30:50, 80:100] = True
+    session.add(Correction(2, mask=dict(encode_rle(painted.view(np.uint8))), start=2, end=2))
+    session.add(remove(0, 162, 92))
+    assert list_frames_with(session, thing) == []
+    assert session.mask(2)[30:50, 80:100].all()
