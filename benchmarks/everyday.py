@@ -25,7 +25,7 @@ from isomer.cli.main import main as run_command
 from isomer.flow import DISFlow
 from isomer.media import Frame, open_frames
 from isomer.media.images.files import read_gray
-from isomer.objects.rules import RULES, SPARSE, TRACKING
+from isomer.objects.rules import RULES
 
 type Image = NDArray[np.uint8]
 type Mask = NDArray[np.bool_]
@@ -117,12 +117,11 @@ def main() -> None:
     parser.add_argument("--clips", nargs="+", metavar="NAME", help="measure only these clips")
     parser.add_argument("--sheet", type=Path, help="image file for the contact sheet")
     parser.add_argument(
-        "--rule", action="append", default=[], metavar="NAME=VALUE", help="change a value of the choice or of tracking"
+        "--rule", action="append", default=[], metavar="NAME=VALUE", help="change a value of the choice"
     )
     arguments, options = parser.parse_known_args()
     for name, value in (rule.split("=") for rule in arguments.rule):
-        rules = next((rules for rules in (SPARSE, TRACKING) if hasattr(rules, name)), RULES)
-        vars(rules)[name] = type(getattr(rules, name))(value)
+        vars(RULES)[name] = type(getattr(RULES, name))(value)
     clips = [clip for clip in sorted(arguments.folder.glob("*.mp4")) if clip.stem in (arguments.clips or [clip.stem])]
     if not clips:
         parser.error(f"{arguments.folder}: no such clips; give a folder with NAME.mp4 and NAME/00000.png")

@@ -33,6 +33,7 @@ from isomer.flow.warp import resize_map
 from isomer.masks import Probability
 from isomer.media import Frame, open_frames
 from isomer.media.images.files import read_gray
+from isomer.pipeline.frames.seeking import SeekingShot
 from isomer.pipeline.maps.map_memory import MapMemory
 from isomer.pipeline.stream_networks import StreamNetworks
 
@@ -103,9 +104,9 @@ class Voter:
                 whole.write_image(paths[index], values.astype(np.uint8))
 
     def _vote(self, frames: Sequence[Frame], position: int) -> Probability:
-        """Return the vote of one of some frames; those before it let the flow find its temporal step."""
+        """Return the vote of one of some frames; the others give it its flow."""
         networks = self._networks
-        inputs = next(islice(networks.inputs.list_candidates(frames), position, None)).create_input(False)
+        inputs = networks.inputs.create_in_shot(SeekingShot(frames.__getitem__, range(len(frames))), position)
         memory = MapMemory(key_interval=1)
         return memory.update(inputs, partial(networks.predict, inputs), backward=None, frames=0)
 

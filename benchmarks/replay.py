@@ -1,4 +1,4 @@
-"""Score the anchors on which the tracker in passes agrees. The networks' answers are stored, so a replay is quick.
+"""Score the anchors on which the tracker agrees. The networks' answers are stored, so a replay is quick.
 
     python benchmarks/replay.py SET ... --store FOLDER [--videos NAME ...] [--rule NAME=VALUE ...] [--sheet sheet.jpg]
 
@@ -23,24 +23,26 @@ import cv2
 import numpy as np
 import whole
 from numpy.typing import NDArray
-from passes import hold_frames, split_shots
 
-from isomer.flow.network_input import CandidateFrame
 from isomer.flow.warp import resize_map
-from isomer.masks import Logits, Probability
+from isomer.masks import Logits
 from isomer.media import Frame, open_frames
 from isomer.media.images.files import read_gray
 from isomer.options import SegmenterOptions
-from isomer.pipeline.maps.main_maps import Voter
+from isomer.pipeline.frames.seeking import SeekingShot
+from isomer.pipeline.frames.shot_list import split_into_spans
+from isomer.pipeline.maps.main_maps import prepare_vote
 from isomer.pipeline.storage.inputs import fingerprint_frames
 from isomer.pipeline.stream_networks import StreamNetworks
 from isomer.runtime.network import Inputs, NetworkFunction
 from isomer.runtime.networks.sam2 import Sam2
 from isomer.system.files import atomic_path
-from isomer.tracking.agreement import agree
-from isomer.tracking.passes import read_vote, spread_anchors
-from isomer.tracking.references import Finder
+from isomer.tracking.agreement import agree, read_vote, sharpen
+from isomer.tracking.anchors import spread_anchors
+from isomer.tracking.held_things import find_held_things
+from isomer.tracking.references import Finder, Reference
 from isomer.tracking.rules import Rules
+from isomer.tracking.tracks import run_in_turn
 
 type Arrays = list[NDArray[Any]]
 
@@ -92,10 +94,10 @@ class StoredSam(Sam2):
         return run
 
 
-def place_anchors(length: int, labelled: Sequence[int], rules: Rules) -> list[int]:
-    """Return the anchors of a shot; if few of its frames have a true mask, all of those are anchors."""
-    anchors = spread_anchors(length, rules)
-    if len(labelled) == length:
+def place_anchors(positions: range, labelled: Sequence[int], rules: Rules) -> list[int]:
+    """Return the first anchors of a shot; if few of its frames have a true mask, all of those are anchors."""
+    anchors = spread_anchors(positions, rules)
+    if len(labelled) == len(positions):
         return anchors
     nearest = {min(anchors, key=lambda anchor: abs(anchor - position)) for position in labelled}
     return sorted(set(anchors) - nearest | set(labelled))
@@ -112,21 +114,27 @@ class Replay:
     def __call__(self, video: Video) -> Iterator[tuple[Frame, Logits]]:
         """Yield the anchors of a video with the logits of its objects."""
         key = fingerprint_frames(video.path)
-        for shot in split_shots(self._networks.inputs.list_candidates(open_frames(video.path))):
-            yield from self._replay_shot(shot, key, video)
+        for span, frames in split_into_spans(open_frames(video.path)):
+            if not span.is_blank:
+                yield from self._replay_shot(list(frames), key, video)
 
-    def _replay_shot(self, shot: Sequence[CandidateFrame], key: str, video: Video) -> Iterator[tuple[Frame, Logits]]:
-        def propose(position: int) -> Probability:
-            file = self._store / f"{key}-{shot[position].frame.index}.npz"
-            [vote] = recall(file, lambda: [Voter(self._networks)(shot[position], False)])
-            return vote
+    def _replay_shot(self, shot: Sequence[Frame], key: str, video: Video) -> Iterator[tuple[Frame, Logits]]:
+        frames, rules = SeekingShot(shot.__getitem__, range(len(shot))), self._rules
+        finder = Finder(frames, self._sam, rules.side)
 
-        finder = Finder(hold_frames(shot), self._sam)
-        labelled = [position for position, candidate in enumerate(shot) if candidate.frame.index in video.truths]
-        positions = place_anchors(len(shot), labelled, self._rules)
-        votes = [read_vote(finder, position, propose, self._rules) for position in positions]
-        for anchor in agree(finder, votes, self._rules):
-            yield shot[anchor.position].frame, anchor.logits
+        def vote(position: int) -> Reference:
+            file = self._store / f"{key}-{shot[position].index}.npz"
+            [values] = recall(file, lambda: [prepare_vote(self._networks, False, frames, position)().probability])
+            return read_vote(position, values, finder.shape, rules)
+
+        labelled = [position for position, frame in enumerate(shot) if frame.index in video.truths]
+        votes = list(map(vote, place_anchors(range(len(shot)), labelled, rules)))
+        anchors = agree(finder, votes, (), rules, run_in_turn)
+        if rules.drawing_side != rules.side:
+            anchors = sharpen(Finder(frames, self._sam, rules.drawing_side), anchors, rules, run_in_turn)
+        things = find_held_things(finder, votes, anchors, rules, run_in_turn) or anchors
+        for anchor, thing in zip(anchors, things, strict=True):
+            yield shot[anchor.position], np.maximum(anchor.logits, thing.logits)
 
 
 def score(video: Video, anchors: Sequence[tuple[Frame, Logits]]) -> tuple[float, float]:

@@ -6,9 +6,8 @@
 Each sheet has up to 16 numbered frames, and is named `VIDEO-FIRST-LAST.png`. The whole video is segmented even for a
 few frames, so that they are what a user gets. `whole.py` and this script can use the same folder of mattes.
 
-`--stages` shows where a video goes wrong first. Each row has the votes, the first outlines, the map and the alpha of
-one frame, over magenta. The rows are the frames that have a vote or a first outline, or all of `--frames`. Outlines of
-refused candidates are drawn too, and an object that is found late is not traced back.
+`--stages` shows where a video goes wrong first. Each row has the vote, the agreed mask, the map and the alpha of one
+frame, over magenta. The rows are the anchors, or all of `--frames`.
 """
 
 import argparse
@@ -72,7 +71,7 @@ def main(argv: Sequence[str] | None = None) -> int:
     parser.add_argument("--frames", type=int, nargs=2, metavar=("FIRST", "LAST"), help="draw only these, from 0")
     parser.add_argument("--photo", type=Path, help="background (default: white)")
     parser.add_argument("--mattes", type=Path, metavar="FOLDER", help="keep the mattes here, and reuse those in it")
-    parser.add_argument("--stages", action="store_true", help="draw votes, first outline, map and alpha side by side")
+    parser.add_argument("--stages", action="store_true", help="draw vote, agreed mask, map and alpha side by side")
     arguments, options = parser.parse_known_args(argv)
     try:
         with tempfile.TemporaryDirectory() as temporary:

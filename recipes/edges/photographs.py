@@ -11,9 +11,9 @@ from isomer.datasets.label_table import read_label_table
 from isomer.datasets.masks import read_image_mask, read_image_with_mask
 from isomer.datasets.synthetic.scene import Image
 from isomer.masks import probability_to_uint8
-from isomer.objects.tracking.close_up import CloseUp, place_tight_window
 from isomer.options.object_names import CATEGORY_IDS
 from isomer.runtime.networks.sam2 import SMALL_SIDE, load_sam2
+from isomer.tracking.close_up import CloseUp, place_tight_window
 
 _ANIMALS = range(16, 26)  # IDs of COCO
 _MAY_BE_HAIRY = {"person", "teddy bear", "unknown"}

@@ -10,10 +10,10 @@ from isomer.flow.frame_window import HeldFrames
 from isomer.flow.interpolation import interpolate_frame
 from isomer.masks import Mask, Probability, to_probability
 from isomer.media import Frame
-from isomer.objects.tracking.close_up import place_window
 from isomer.pipeline import Segmenter
 from isomer.runtime.networks.hair import widen_map
-from isomer.runtime.networks.sam2 import load_sam2
+from isomer.runtime.networks.sam2 import SIDE, SMALL_SIDE, load_sam2
+from isomer.tracking.close_up import place_window
 from isomer.tracking.references import Finder, Reference
 
 MapScene = Callable[[np.random.Generator, Sequence[Image], Mask], Sequence[Probability]]
@@ -21,6 +21,7 @@ MapScene = Callable[[np.random.Generator, Sequence[Image], Mask], Sequence[Proba
 
 _SIZES = 128, 192  # of the stream; they are small, because a scene is only a part of a frame
 _HAIR_SHAPE = 48, 48  # of the map of hair
+_SMALL = 0.75  # fraction of the scenes that get small close-ups, for the same reason
 _KEYED = 0.3  # fraction whose second frame is a key frame; in the others it is filled in
 
 
@@ -35,7 +36,7 @@ def map_by_tracker(rng: np.random.Generator, images: Sequence[Image], mask: Mask
     frames, mirrored = HeldFrames(cached_frames=len(images)), np.ascontiguousarray(mask[:, ::-1])
     for position, image in enumerate([*images, np.ascontiguousarray(images[1][:, ::-1])]):
         frames.add(position, Frame(position, image, 0.0, ""))
-    finder, window = Finder(frames, load_sam2()), place_window(mask)
+    finder, window = Finder(frames, load_sam2(), SMALL_SIDE if rng.random() < _SMALL else SIDE), place_window(mask)
     reference = Reference.from_mask(len(images), place_window(mirrored), mirrored)
 
     last = 1 if rng.random() < _KEYED else 2

@@ -1,43 +1,19 @@
-"""Tracking begins anew for the sake of shards only where that loses nothing, and the shards still give the same."""
-
-from pathlib import Path
+"""With the tracker, shards may begin anywhere, and still give the maps of the whole video."""
 
 import cv2
 import numpy as np
 import pytest
 from drawn_objects import BLUE, RED, ColorBackend, MovingBox, SlowToSee, render_boxes
-from stand_ins.limits import set_limits
 from stand_ins.networks import use_main_network
 from stand_ins.work import stop_after_storing
 
-from isomer import Segmenter, segment_video
+from isomer import open_frames
 from isomer.batch.inputs import Video
 from isomer.batch.options import BatchOptions
 from isomer.batch.shards import Shard, split
 from isomer.batch.worker import BatchWorker
-from isomer.pipeline.map_task import MapTask
 from isomer.pipeline.storage.stored_parts import list_parts
 from isomer.storage import Results
-
-INTERVAL = 144
-
-
-class RedBackend(ColorBackend):
-    def start(self, frames, flows):
-        maps = super().start(frames, flows)() * (frames.argmax(-1) == 0)
-        return lambda: maps
-
-
-@pytest.fixture(autouse=True)
-def short_interval():
-    set_limits(frames_between_restarts=INTERVAL)
-
-
-def render(last_with_bag, length):
-    """Somebody brings a bag and sits down with it. As a held thing, it might not be found again after a restart."""
-    walker = MovingBox(RED, (60, 100), lambda n: (20 + 2 * min(n, 50), 50))
-    bag = MovingBox(BLUE, (36, 24), lambda n: (80 + 2 * min(n, 50), 70) if n <= last_with_bag else None)
-    return [frame for frame, _ in render_boxes([walker, bag], length)]
 
 
 def write_images(folder, frames):
@@ -46,80 +22,47 @@ def write_images(folder, frames):
         cv2.imwrite(str(folder / f"{frame.name}.png"), frame.image[..., ::-1])
 
 
-def create_stream():
-    return Segmenter(backend=ColorBackend(), tracking=448, detail=0, size=128)._stream
+def create_worker(backend, **options):
+    worker = BatchWorker(BatchOptions(**{"tracking": 448, "detail": 0, "size": 128} | options))
+    use_main_network(backend)
+    worker.load()
+    return worker
 
 
 @pytest.mark.heavy
-@pytest.mark.parametrize(
-    ("length", "restarts"), [(INTERVAL + 12, [0]), pytest.param(310, [0, 2 * INTERVAL], marks=pytest.mark.slow)]
-)
-def test_shards_run_on_while_a_restart_would_lose_something(color_sam, tmp_path, length, restarts):
-    frames = render(last_with_bag=190, length=length)
-    whole = list(create_stream().draw_maps(frames))
-    assert [maps.frame.index for maps in whole if maps.is_restart] == restarts
-    assert all(maps.values[82, 198] > 127 for maps in whole[60:180])
-
-    write_images(tmp_path / "clip", frames)
-    worker, folder = BatchWorker(BatchOptions(tracking=448, detail=0, size=128)), tmp_path / "shards"
-    use_main_network(ColorBackend())
-    worker.load()
-    shards = split(length, INTERVAL, is_tracked=True)
-    assert len(shards) > 1
-    for shard in shards:
-        worker.segment_shard(Video(tmp_path / "clip", tmp_path / "out"), folder, shard)
-    assert sorted(path.stem for path in folder.iterdir()) == list(map(str, restarts))
-    merged = [values for archive in list_parts(folder) for values in Results.open(archive).main_maps]
-    np.testing.assert_array_equal(merged, [maps.main_values for maps in whole])
-
-
-@pytest.mark.slow
-def test_a_late_object_is_traced_back_into_the_shard_before(color_sam, tmp_path):
+@pytest.mark.parametrize(("length", "quality"), [(400, "default"), pytest.param(150, "best", marks=pytest.mark.slow)])
+def test_shards_give_the_maps_of_the_whole_with_a_guest_of_the_last_votes(color_sam, tmp_path, length, quality):
     boxes = [
         MovingBox(RED, (70, 90), lambda n: (20 + n % 2, 50)),
-        MovingBox(BLUE, (50, 60), lambda n: (190 + abs(n % 80 - 40), 20 + max(n - 130, 0) * 3 // 4)),
+        MovingBox(BLUE, (50, 60), lambda n: (190 + abs(n % 40 - 20) * 2, 20 + 110 * n // length)),
     ]
-    frames, truths = zip(*render_boxes(boxes, 280), strict=True)
+    frames, truths = zip(*render_boxes(boxes, length), strict=True)
     write_images(tmp_path / "clip", frames)
-    use_main_network(SlowToSee())
-    options = {"formats": ("probabilities",), "tracking": 448, "detail": 0, "edges": "map"}
-    segment_video(tmp_path / "clip", tmp_path / "whole", **options)
+    worker = create_worker(SlowToSee(), quality=quality)
+    whole = [maps.main_values for maps in worker._stream.draw_maps(open_frames(tmp_path / "clip"))]
+    assert (whole[0][truths[0] == 2] > 127).mean() > 0.7
 
-    worker, folder = BatchWorker(BatchOptions(**options)), tmp_path / "shards"
-    worker.load()
-    video = Video(tmp_path / "clip", tmp_path / "joined")
-    for shard in split(len(frames), INTERVAL, is_tracked=True):
-        worker.segment_shard(video, folder, shard)
-    assert list(list_parts(folder).values()) == [INTERVAL, len(frames)]
-    [joined] = worker.merge_shards(video, folder).outputs
-    files, expected = (sorted(Path(output).iterdir()) for output in (joined, tmp_path / "whole"))
-    assert (cv2.imread(str(files[0]), 0)[truths[0] == 2] > 127).mean() > 0.7
-    assert [path.read_bytes() for path in files] == [path.read_bytes() for path in expected]
+    for shard in reversed(split(length, length // 3 + 1)):
+        worker.segment_shard(Video(tmp_path / "clip", tmp_path / "out"), tmp_path / "shards", shard)
+    parts = list_parts(tmp_path / "shards")
+    assert len(parts) == 3
+    np.testing.assert_array_equal([values for path in parts for values in Results.open(path).main_maps], whole)
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("tracking", "start"), [(448, INTERVAL), (0, 100)])
-def test_a_stopped_shard_goes_on_with_the_same_maps(color_sam, tmp_path, tracking, start):
+@pytest.mark.parametrize("tracking", [448, 0])
+def test_a_stopped_shard_goes_on_with_the_same_maps(color_sam, tmp_path, tracking):
     box = MovingBox(RED, (60, 100), lambda n: (20 + 2 * abs(n % 120 - 60), 50))
-    write_images(tmp_path / "clip", [frame for frame, _ in render_boxes([box], start + 130)])
-    worker = BatchWorker(BatchOptions(tracking=tracking, detail=0, size=128))
+    write_images(tmp_path / "clip", [frame for frame, _ in render_boxes([box], 230)])
+    worker, shard = create_worker(ColorBackend(), tracking=tracking), Shard(100, None)
     video = Video(tmp_path / "clip", tmp_path / "out")
-    use_main_network(RedBackend())
-    worker.load()
-    shard = Shard(start, None, bool(tracking), start)
 
     worker.segment_shard(video, tmp_path / "whole", shard)
     drawn = stop_after_storing(119, KeyboardInterrupt)
     with pytest.raises(KeyboardInterrupt):
         worker.segment_shard(video, tmp_path / "stopped", shard)
     worker.segment_shard(video, tmp_path / "stopped", shard)
-    assert drawn[120] >= start + 48
-    [whole], [stopped] = (map(Results.open, (tmp_path / name).iterdir()) for name in ("whole", "stopped"))
+    assert drawn[120] == shard.start + 96
+    whole, stopped = (Results.open(tmp_path / name / "100.zip") for name in ("whole", "stopped"))
     assert stopped.frame_times == whole.frame_times
     assert all(map(np.array_equal, stopped.maps, whole.maps, strict=False))
-
-
-def test_a_video_with_ids_never_begins_anew(color_sam):
-    maps = list(create_stream().draw_maps(render(last_with_bag=-1, length=INTERVAL + 12), MapTask(has_objects=True)))
-    assert not any(item.is_restart for item in maps)
-    assert {int(item.owners.max()) for item in maps} == {1}

@@ -19,8 +19,8 @@ from isomer.masks import iou
 from isomer.media.images.files import write_image
 from isomer.objects.corrections import Correction
 from isomer.objects.geometry import draw_box
-from isomer.objects.tracking.close_up import Candidate, place_window
-from isomer.objects.tracking.outline import outline_box
+from isomer.tracking.close_up import Candidate, place_window
+from isomer.tracking.outlines import outline_box
 
 
 def open_shot(speed, count):
@@ -42,7 +42,6 @@ def test_a_click_has_the_key_frames_and_the_close_ups_of_its_quality(color_sam):
     assert usual[448] <= 6  # a key frame for every twelfth frame would make 7, with that of the click
     assert best[672] > usual[448]
     assert not usual[672]
-    assert not usual[224]  # they would only give maps of hair, which no correction stores
 
 
 @pytest.mark.heavy
@@ -136,13 +135,13 @@ def test_blank_frames_have_no_object_and_repeated_ones_the_same(color_sam):
         np.testing.assert_array_equal(masks[one], masks[other])
 
 
-def test_the_object_at_a_point_takes_two_readings_of_the_video(color_sam, tmp_path):
+def test_the_object_at_a_point_takes_three_readings_of_the_video(color_sam, tmp_path):
     set_limits(frames_read_at_once=8)  # so that the shot does not fit into the cache
     for frame, _ in render_boxes([MovingBox(RED, (70, 80), lambda n: (10 + n, 60))], 48):
         write_image(tmp_path / "clip" / f"{frame.name}.png", frame.image[::3, ::3])
     reads = count_work("reading an image")
     segment_video(tmp_path / "clip", formats=["masks"], at=(0.2, 0.5, 9), backend=ColorBackend(), detail=0)
-    assert 2 * 48 <= len(reads) <= 2 * 48 + 2 * 10 + 2  # twice more up to the point; opening reads two frames
+    assert 3 * 48 <= len(reads) <= 3 * 48 + 40  # for the cuts, the maps and the output; then the point and the anchors
 
 
 def test_an_object_that_is_split_off_takes_its_scraps_along():

@@ -140,7 +140,7 @@ def test_bars_never_limit_hiding(way, color_network, color_sam, tmp_path, monkey
     if way == "shards":
         worker, video, out = BatchWorker(BatchOptions(**hiding)), Video(clip, out), tmp_path / "out_composites"
         worker.load()
-        worker.segment_shard(video, tmp_path / "shards", *split(len(images), 25, is_tracked=True))
+        worker.segment_shard(video, tmp_path / "shards", *split(len(images), 25))
         worker.merge_shards(video, tmp_path / "shards")
     else:
         segment_video(clip, out, at=(40, 182, 0) if way == "point" else None, reuse=True, **hiding)

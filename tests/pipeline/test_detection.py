@@ -10,7 +10,6 @@ import numpy as np
 import pytest
 from drawn_objects import BLUE, RED, MovingBox, render_boxes
 from stand_ins.networks import forbid_detector, lose_detector, use_detector
-from stand_ins.tracking import outline_objects_by, track_without_motion
 from stand_ins.work import forbid_work
 
 from isomer import Segmenter, segment_video
@@ -157,7 +156,7 @@ def test_fast_runs_the_detector_less(color_network):
     use_detector(lambda image: calls.append(quality) or detect(image))
     for quality in "fast", "default":
         assert run(f"segment clip --names --quality {quality} --format masks -o {quality}") == 0
-    assert (calls.count("fast"), calls.count("default")) == (1, 3)
+    assert (calls.count("fast"), calls.count("default")) == (1, 2)  # the clip has two anchors
 
 
 def segment_boxes(boxes, length, **options):
@@ -175,24 +174,11 @@ def test_a_named_thing_is_traced_back_to_where_it_comes_in_and_keeps_one_id(colo
 
 
 @pytest.mark.heavy
-def test_things_of_a_name_share_the_encoder_and_need_no_proposer(color_network, color_sam):
+def test_things_of_a_name_need_no_main_network(color_network):
     forbid_work("running the main network")
     people = [MovingBox(RED, (50, 120), lambda n: (20 + n, 30)), MovingBox(YELLOW, (50, 120), lambda n: (200, 30 + n))]
-    segment_boxes(people[:1], 36, keep=["person"])
-    one, color_sam.encoded = color_sam.encoded, 0
     frames, truths = segment_boxes(people, 36, keep=["person"])
     assert min(iou(frame.mask(), truth > 0) for frame, truth in zip(frames, truths, strict=True)) > 0.85
-    assert color_sam.encoded <= one + 3  # their first outlines have close-ups of their own
-
-
-def test_somebody_whose_box_gave_only_a_part_is_completed_by_the_votes_and_listed_once(color_network):
-    arm = MovingBox(BLUE, (50, 70), lambda n: (90 + n, 70))  # in front, so the person has the same box without it
-    use_detector(lambda _: [Detection((0.25, 0.16, 0.26, 0.62), {"person": 0.99})])
-    outline_objects_by(lambda _, shown: [np.where(shown, 8, -8).astype("f4")])
-    track_without_motion()
-    frames, truths = segment_boxes([MovingBox(RED, (80, 120), lambda n: (80 + n, 30)), arm], 3, names=True)
-    assert frames[1].names == {1: "person"}
-    assert iou(frames[1].labels == 1, truths[1] > 0) > 0.9
 
 
 @pytest.mark.heavy

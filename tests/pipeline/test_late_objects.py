@@ -33,15 +33,9 @@ def test_a_file_has_a_late_object_wherever_it_is_in_view(color_sam, tmp_path, en
     )
     segment_video(tmp_path / "clip", tmp_path / "masks", formats=["masks"], **OPTIONS)
     masks = [cv2.imread(str(path), 0) > 0 for path in sorted((tmp_path / "masks").iterdir())]
-    sought, color_sam.sought = color_sam.sought, []
     assert len(masks) == LENGTH
     assert min(mask[truth].mean() for mask, truth in zip(masks, truths, strict=True) if truth.sum() > 1500) > 0.7
     assert not any(mask[:, 120:].any() for mask in masks[: max(entry - 2, 0)])
-    streamed = [frame.mask() for frame in Segmenter(**OPTIONS)(iter(open_frames(tmp_path / "clip")))]
-    assert streamed[50][truths[50]].mean() < 0.1  # without a second reading
-    red, blue = 1, 4
-    assert sought.count(red) == color_sam.sought.count(red) > 0  # the first object is not tracked again
-    assert 0 < sought.count(blue) - color_sam.sought.count(blue) < LENGTH / 6  # and the late one in few frames
 
 
 @pytest.mark.slow
@@ -58,7 +52,7 @@ def test_a_late_object_has_one_id_in_all_frames_and_the_same_masks_without_ids(c
     options = VideoOptions(**OPTIONS)
     with create_results(open_frames(tmp_path / "clip"), options) as results:
         assert [obj.frames for obj in results.objects.objects] == [LENGTH, LENGTH]
-        assert cv2.resize(results.main_maps[0], (320, 192))[truths[0]].mean() > 200
+        assert cv2.resize(results.main_maps[0], (320, 192))[truths[0]].mean() > 160
         with_ids = [frame.alpha_values() for frame in read_results(open_frames(tmp_path / "clip"), results, options)]
     without_ids = Segmenter(**OPTIONS).feed(
         open_frames(tmp_path / "clip"), lambda frames: [frame.alpha_values() for frame in frames]

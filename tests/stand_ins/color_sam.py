@@ -12,7 +12,7 @@ from isomer.runtime.networks.sam2 import MASK_SIDE, SIDE, SMALL_SIDE, Features, 
 
 
 class ColorSam:
-    """A thing is a region of one strong color, or else a disk around a point; in other frames it has the same color.
+    """A thing is a region of one strong color, or else a disk around a point; in other frames it has the same colors.
 
     Features are the color of each cell, 1 to 6 or 0 for gray; after `attend` their `coarse` is the object's mask.
     """
@@ -43,12 +43,19 @@ class ColorSam:
     def memorize(self, features: Features, mask: Logits | Proposal, like: Memory | None = None) -> Memory:
         self.memorized += 1
         inside = cv2.resize(mask.logits if isinstance(mask, Proposal) else mask, (MASK_SIDE, MASK_SIDE)) > 0
-        return Memory(inside, np.bincount(features.fine[inside], minlength=1).argmax())
+        shares = np.bincount(features.fine[inside], minlength=7) / np.bincount(features.fine.ravel(), minlength=7).clip(
+            1
+        )
+        largest = np.bincount(features.fine[inside], minlength=1).argmax()
+        colors = [color for color in range(1, 7) if shares[color] > 0.5 or color == largest]
+        return Memory(inside, np.array(colors, int))
 
     def attend(self, features: Features, references: Sequence[Memory], *recent: Memory | None) -> Features:
-        inside, color = references[0]
-        self.sought.append(color)
-        return features._replace(coarse=features.fine == color if color else inside)
+        """Find the colors that at least half of the references have, as SAM 2 draws what they have in common."""
+        counts = np.bincount(np.concatenate([reference.pointer for reference in references]))
+        colors = np.flatnonzero(2 * counts >= len(references))
+        self.sought += colors.tolist()
+        return features._replace(coarse=np.isin(features.fine, colors) if counts.any() else references[0].cells)
 
     def decode_batch(
         self, features: Sequence[Features], points: Sequence[Sequence[PromptPoint]]

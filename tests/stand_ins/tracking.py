@@ -1,13 +1,10 @@
 """Answers of single steps of tracking, for tests of what follows from them."""
 
 from collections.abc import Callable
-from typing import Any
 
 import numpy as np
 
-from stand_ins._patches import answer, record, replace, replace_in_place, replace_item, wrap
-
-_TRACKER = "isomer.objects.tracking.key_tracker.KeyFrameTracker"
+from stand_ins._patches import answer, replace, replace_in_place, replace_item
 
 
 def compare_objects_by(compare: Callable[[np.ndarray, np.ndarray], float]) -> None:
@@ -28,59 +25,13 @@ def find_no_cuts() -> None:
     answer("isomer.flow.cuts._shows_the_same", True)
 
 
-def outline_objects_by(outline: Callable[[Any, np.ndarray], list[np.ndarray]]) -> None:
-    """Let a function of the close-up and the mask of the votes return the logits of each new object."""
-    replace("isomer.objects.tracking.outline.outline_objects", lambda close_up, shown, *_: outline(close_up, shown))
-
-
-def track_without_motion() -> None:
-    """Let each object keep its outline from one key frame to the next."""
-
-    def copy_masks(_: object, tracks: list[Any], source: int, target: int, *__: object, **___: object) -> None:
-        for track in tracks:
-            track.logits.setdefault(target, track.logits[source])
-
-    replace(f"{_TRACKER}.advance", copy_masks)
-
-
-def change_tracked_proposals(change: Callable[[int, Any], object]) -> None:
-    """Call a function with the position of the frame and each of SAM 2's proposals for a tracked object."""
-    targets = record(f"{_TRACKER}.advance", lambda _, tracks, source, target, *__, **___: target)
-
-    def find_and_change(find_all: Callable[..., list[Any]], *arguments: object) -> list[Any]:
-        proposals = find_all(*arguments)
-        for proposal in proposals:
-            change(targets[-1], proposal)
-        return proposals
-
-    wrap("isomer.objects.tracking.close_up.CloseUp.find_all", find_and_change)
-
-
-def count_key_frames_by_shot() -> list[int]:
-    """Return a list that gets, for each shot, the number of key frames into which objects are tracked."""
-    counts: list[int] = []
-
-    def count_key_frame(_: object, tracks: list[Any], *__: object, **___: object) -> None:
-        if counts and tracks:
-            counts[-1] += 1
-
-    record(f"{_TRACKER}.begin", lambda *_: counts.append(0))
-    record(f"{_TRACKER}.advance", count_key_frame)
-    return counts
-
-
-def distrust_small_close_ups() -> None:
-    """Let no small close-up confirm that an object is where the flow has taken it."""
-    answer(f"{_TRACKER}.confirm", False)
-
-
 def keep_tracked_maps_narrow() -> None:
     """Leave out the margin that tracked maps get for the edges."""
-    replace_in_place("isomer.objects.tracking.tracked_intervals.widen_map", lambda united, hair: united)
+    replace_in_place("isomer.tracking.drawing.widen_map", lambda united, hair: united)
 
 
 def limit_object_ids(highest_id: int) -> None:
-    replace_in_place("isomer.objects.tracking.identities.MAX_ID", highest_id)
+    replace_in_place("isomer.objects.identities.MAX_ID", highest_id)
 
 
 def doubt_every_meaning() -> None:

@@ -13,9 +13,9 @@ from isomer import segment_video
 from isomer.media.convert import convert_masks
 from isomer.runtime.cache import load_or_create
 from isomer.system.steps import (
+    FOLLOWING,
     REFINING,
     SEGMENTING,
-    TRACING,
     WRITING,
     JobProgress,
     JobStep,
@@ -83,9 +83,9 @@ def test_work_that_turns_up_late_is_named_and_does_not_set_the_bar_back(job: Job
     job.advance(SEGMENTING, 200)
     job.advance(WRITING, 150)
     before = job.read_status()
-    job.advance(TRACING, 0, 50)
+    job.advance(FOLLOWING, 0, 50)
     assert job.read_status()[:2] == ("tracing an object back", before.fraction)
-    job.advance(TRACING, 0, 0)
+    job.advance(FOLLOWING, 0, 0)
     job.plan(WRITING, 200)
     job.advance(WRITING, 100)
     assert job.read_status().fraction == pytest.approx((1 + before.fraction) / 2)

@@ -1,4 +1,4 @@
-"""The tracker in passes, with SAM 2 itself. The votes are the true masks, with the mistakes that a test names."""
+"""The passes, with SAM 2 itself. The votes are the true masks, with the mistakes that a test names."""
 
 import numpy as np
 import pytest
@@ -9,7 +9,8 @@ from isomer.masks import iou
 from isomer.media import Frame
 from isomer.runtime import Runtime
 from isomer.runtime.networks.sam2 import load_sam2
-from isomer.tracking.passes import spread_anchors, track_shot
+from isomer.tracking.anchors import list_anchors
+from isomer.tracking.passes import ShotTracker, Vote
 from isomer.tracking.references import Finder
 from isomer.tracking.rules import Rules
 
@@ -18,13 +19,13 @@ LENGTH = 14  # five anchors: 0, 3, 6, 10 and 13
 
 
 def track(images, votes):
-    """Return the masks of the key frames by position."""
+    """Return the masks of the anchors by position."""
     frames = HeldFrames(cached_frames=len(images))
     for position, image in enumerate(images):
         frames.add(position, Frame(position, image, position / 24, str(position)))
     finder = Finder(frames, load_sam2(Runtime()))
-    keys = track_shot(finder, len(images), lambda position: votes[position].astype(np.float32))
-    return {key.position: key.mask for key in keys}
+    tracker = ShotTracker(finder, finder, lambda position: lambda: Vote(np.float32(votes[position]), np.asarray))
+    return {interval.first.position: interval.first.agreed.mask for interval in tracker.track(range(len(images)))}
 
 
 def render(*boxes, length=LENGTH):
@@ -37,11 +38,11 @@ def find_worst_overlap(masks, truths):
     return min(iou(mask, truths[position]) for position, mask in masks.items())
 
 
-@pytest.mark.parametrize("length", [1, 2, 3, 9, 30, 170, 171, 18_000])
+@pytest.mark.parametrize("length", [1, 2, 3, 9, 30, 337, 338, 18_000])
 def test_anchors_span_a_shot_without_a_long_gap(length):
-    anchors = spread_anchors(length, Rules())
+    anchors = list_anchors(range(length), Rules())
     assert (anchors[0], anchors[-1]) == (0, length - 1)
-    assert all(0 < gap <= 24 for gap in np.diff(anchors))
+    assert all(0 < gap <= 48 for gap in np.diff(anchors))
     assert len(anchors) <= max(8, length / 24 + 2)
 
 

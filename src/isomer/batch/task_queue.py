@@ -65,8 +65,8 @@ class TaskQueue:
                 self._finish(video, state=VideoState.failed, error=error)
             case VideoResult(outputs, frames, is_damaged):
                 self._finish(video, state=VideoState.done, outputs=list(outputs), frames=frames, is_damaged=is_damaged)
-            case NeedsSharding(frames, is_tracked):
-                shards = split(frames, self.shard, is_tracked)
+            case NeedsSharding(frames):
+                shards = split(frames, self.shard)
                 self._missing_shards[video] = len(shards)
                 tasks = [Task(video, "segment_shard", (self._folder(video), shard)) for shard in shards]
                 self._tasks.extendleft(reversed(tasks))

@@ -4,8 +4,7 @@ import logging
 import os
 import shutil
 import time
-from collections import deque
-from collections.abc import Callable, Generator, Sequence
+from collections.abc import Callable, Generator, Iterable, Sequence
 from contextlib import closing
 from dataclasses import dataclass, replace
 from itertools import islice
@@ -13,9 +12,10 @@ from pathlib import Path
 
 from isomer.batch.inputs import Video
 from isomer.batch.options import BatchOptions
-from isomer.batch.shards import Shard, split
+from isomer.batch.shards import Shard
 from isomer.errors import InputError
-from isomer.media import OUTPUT_FORMATS, FrameSource, OutputFormat, open_frames
+from isomer.flow import ANCHOR_INTERVAL
+from isomer.media import OUTPUT_FORMATS, Frame, FrameSource, OutputFormat, open_frames
 from isomer.media.frame import read_frames
 from isomer.media.reading.sampling import SampledFrames
 from isomer.media.writing.frames import FrameCount
@@ -23,11 +23,10 @@ from isomer.media.writing.still import find_formats
 from isomer.objects.frame_maps import Beginnings, FrameMaps
 from isomer.pipeline import identify_objects
 from isomer.pipeline.corrected import find_corrected, write_corrected
-from isomer.pipeline.late_objects import trace_back
 from isomer.pipeline.map_task import MapTask
 from isomer.pipeline.points import resolve_points, select_at_points
 from isomer.pipeline.storage.reuse import compute_key
-from isomer.pipeline.storage.store import append_maps, continue_task, find_origin, load_stream
+from isomer.pipeline.storage.store import append_maps, find_origin, load_stream
 from isomer.pipeline.storage.stored_parts import StoredWork, append_part, is_intact, list_parts, save_part
 from isomer.pipeline.writing import segment_to_outputs, write_results
 from isomer.runtime import Runtime
@@ -62,10 +61,9 @@ class VideoResult:
 
 @dataclass(frozen=True)
 class NeedsSharding:
-    """A video that is too long for one task: its approximate number of frames, and whether it is tracked."""
+    """A video that is too long for one task, with its approximate number of frames."""
 
     frames: int
-    is_tracked: bool = False
 
 
 @dataclass(frozen=True)
@@ -132,23 +130,23 @@ class BatchWorker:
         is_tracked, count = options.preset_values.tracking > 0, frames.count or 0
         needs_whole = options.uses_detector or (is_tracked and options.needs_ids)  # shards have no common IDs
         can_split = not needs_whole and options.start is None and options.end is None and options.frame is None
-        if can_split and 0 < options.shard < count and len(split(count, options.shard, is_tracked)) > 1:
-            return NeedsSharding(count, is_tracked)
+        if can_split and 0 < options.shard < count:
+            return NeedsSharding(count)
         return self._write(video, lambda outputs: segment_to_outputs(frames, outputs, options, self._stream))
 
     def segment_shard(self, video: Video, folder: Path, shard: Shard) -> ShardResult:
         """Segment the frames of a shard that `folder` does not have yet; see `isomer.batch.shards`."""
         options, archive = self._options, folder / f"{shard.start}.zip"
-        if is_intact(archive) or shard.start < max(list_parts(folder).values(), default=0):
+        if is_intact(archive):
             return ShardResult()
         folder.mkdir(parents=True, exist_ok=True)
         unfinished = folder / f"{shard.start}-{compute_key(options, None)}"
         unfinished.mkdir(exist_ok=True)
         work, beginnings = StoredWork(unfinished), Beginnings()
         with Results() as results:
-            results.is_tracked = shard.is_tracked
-            state_file = work.restore_parts(results, beginnings)
-            with closing(self._draw_rest(video, shard, results, work, state_file)) as drawn:
+            results.is_tracked = self._stream.tracks
+            work.restore_parts(results, beginnings)
+            with closing(self._draw_rest(video, replace(shard, start=shard.start + len(results)), folder)) as drawn:
                 for maps in drawn:
                     append_maps(maps, results, beginnings)
                     work.save_part(results, beginnings)
@@ -157,31 +155,20 @@ class BatchWorker:
         shutil.rmtree(unfinished, ignore_errors=True)
         return ShardResult()
 
-    def _draw_rest(
-        self, video: Video, shard: Shard, results: Results, work: StoredWork, state_file: Path | None
-    ) -> Generator[FrameMaps]:
-        """Yield the maps of a shard that its results lack."""
-        options, stride, position = self._options, self._options.stride, shard.start + len(results)
-
-        def save_state(at: int, write: Callable[[Path], None]) -> None:
-            if at > shard.start:
-                work.save_state(at - shard.start, write)
-
-        # Without the tracker, the rest of a shard is a shard too.
-        first, stop = (shard if shard.is_tracked else replace(shard, start=position)).needed
-        task = MapTask(
-            options.needs_ids, first_position=first, save_state=save_state, is_for_hiding=options.segments_for_hiding
-        )
-        if state_file:
-            task = continue_task(task, results, state_file, options, shard.start)
+    def _draw_rest(self, video: Video, shard: Shard, folder: Path) -> Generator[FrameMaps]:
+        """Yield the maps of a shard. The shards in a folder share their list of the video's shots."""
+        options, stride = self._options, self._options.stride
+        task = MapTask(options.needs_ids, is_for_hiding=options.segments_for_hiding, notes=StoredWork(folder))
         source = open_frames(video.path, options.max_pixels, fps=options.fps)
-        frames = islice(read_frames(source, task.first_position * stride, stop and stop * stride), 0, None, stride)
-        with closing(self._stream.draw_maps(frames, task)) as stream:
-            for number, maps in enumerate(stream, task.start or first):
-                if number >= position:
-                    if shard.ends_before(number, maps.is_restart):
-                        return
-                    yield maps
+        frames: Iterable[Frame]
+        if self._stream.tracks:
+            first = shard.start - shard.start % ANCHOR_INTERVAL
+            frames, task = SampledFrames(source, stride), task._replace(start=first)
+        else:
+            first, stop = shard.needed
+            frames = islice(read_frames(source, first * stride, stop and stop * stride), 0, None, stride)
+        with closing(self._stream.draw_maps(frames, task._replace(first_position=first))) as drawn:
+            yield from islice(drawn, shard.start - first, shard.stop and shard.stop - first)
 
     def merge_shards(self, video: Video, folder: Path) -> VideoResult:
         """Write the outputs of a video from its finished shards, and remove their folder."""
@@ -193,7 +180,6 @@ class BatchWorker:
             for archive in list_parts(folder):
                 append_part(archive, results, beginnings)
             results.cuts = beginnings.cuts
-            deque(trace_back(frames, results, beginnings, options), maxlen=0)
             if options.needs_ids:
                 identify_objects(frames, results, Runtime.from_options(options))
                 options = select_at_points(frames, results, options)

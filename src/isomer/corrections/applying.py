@@ -21,9 +21,9 @@ from isomer.media.labels import MAX_ID, LabelMap, object_ids, resize_labels
 from isomer.objects.corrections import Correction
 from isomer.objects.geometry import Point, cell_at, coverage, distance_to, draw_box, draw_points, remove_thin, subtract
 from isomer.objects.rules import RULES
-from isomer.objects.tracking.outline import outline_box
 from isomer.storage import Results
 from isomer.storage.patch import Patch
+from isomer.tracking.outlines import outline_box
 
 _MIN_REDRAWN = 0.1  # size of an object that is redrawn without being named, as a fraction of the largest one's
 _MIN_WHOLE = 0.01  # area of a removed thing that is tracked as a whole object, as a fraction of the frame

@@ -17,8 +17,8 @@ from isomer.corrections.parts import RIM, SCRAP, find_scraps, grow, select_touch
 from isomer.masks import Logits, Mask, find_window, iou, touched_regions
 from isomer.media.images.resize import downscale
 from isomer.objects.geometry import Box, Point, coverage, depth_in, draw_box, draw_points, spread_points
-from isomer.objects.tracking.close_up import CloseUp
 from isomer.runtime.networks.sam2 import SMALL_SIDE, Sam2
+from isomer.tracking.close_up import CloseUp
 
 SPOT = 4
 """Pixels by which a click may miss a flaw, and that it changes if nothing is found there."""

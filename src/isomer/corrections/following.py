@@ -18,7 +18,7 @@ from isomer.flow.cuts import is_repeated
 from isomer.flow.warp import locate_sources, look_up
 from isomer.masks import Logits, Mask, Probability, iou, touched_regions
 from isomer.objects.geometry import coverage
-from isomer.objects.tracking.close_up import CloseUp
+from isomer.tracking.close_up import CloseUp
 
 _MAX_DENIAL = 4.0  # logit up to which SAM 2 counts against a pixel that has not changed
 _MARK_WEIGHT, _BEFORE_WEIGHT, _AFTER_WEIGHT = 3.0, 2.0, 3.0  # logits for looking as in these corrected frames

@@ -24,9 +24,9 @@ from isomer.objects.geometry import (
     spread_points,
 )
 from isomer.objects.rules import RULES
-from isomer.objects.tracking.close_up import CloseUp, prefer_large
-from isomer.objects.tracking.wholes import Proposals, select_likely
 from isomer.runtime.networks.sam2 import Sam2
+from isomer.tracking.close_up import CloseUp, prefer_large
+from isomer.tracking.wholes import Proposals, select_likely
 
 _BESIDE = 0.035  # distance up to which a whole may be a piece of another object, as a fraction of the frame's diagonal
 _SAME_MEANING = 0.6  # IoU from which on two answers are one meaning

@@ -1,31 +1,26 @@
-"""A whole object, tracked from its mask in one frame through a stored shot by the tracker of a plain run."""
+"""A whole object, tracked from its mask in one frame through a stored shot, as the tracker follows any prompt."""
 
 from collections.abc import Callable, Iterator
-from dataclasses import replace
-from functools import partial
-from itertools import islice
+from itertools import pairwise
 from typing import NamedTuple
 
 import numpy as np
 from numpy.typing import NDArray
 
-from isomer.flow.key_frames import create_rough_flow, select_key_frames
+from isomer.flow.cuts import is_blank
 from isomer.flow.shot import Shot
 from isomer.masks import Mask, Probability, probability_from_uint8, touched_regions
 from isomer.objects.filling.detail import DetailRefiner
-from isomer.objects.filling.filler import Filler
 from isomer.objects.filling.frame_detail import NetworkDetail
-from isomer.objects.tracking.close_up import CERTAIN
-from isomer.objects.tracking.fine_drawing import choose_side
-from isomer.objects.tracking.key_tracker import KeyFrameTracker
-from isomer.objects.tracking.named import Search
-from isomer.objects.tracking.prompted import PromptedGroup
-from isomer.objects.tracking.track import Track
-from isomer.objects.tracking.tracked_frames import ShotTracking, create_budget
-from isomer.objects.tracking.tracked_intervals import Interval, fill_interval
 from isomer.options import QUALITY_PRESETS, QualityPreset
 from isomer.runtime import Runtime
 from isomer.runtime.networks.sam2 import Sam2
+from isomer.tracking.close_up import CloseUp, place_window
+from isomer.tracking.drawing import IntervalDrawer
+from isomer.tracking.following import Trail
+from isomer.tracking.references import Finder, Reference
+from isomer.tracking.rules import choose_rules
+from isomer.tracking.tracks import Anchor, Interval, Track
 
 type ReadMask = Callable[[int], Mask]
 """Returns a mask of the frame at a position."""
@@ -39,8 +34,8 @@ class TrackedFrame(NamedTuple):
     hair: NDArray[np.uint8] | None  # see `FrameMaps.hair`
 
 
-class WholeObjectTracker(KeyFrameTracker):
-    """Tracks objects through the frames of one shot, with key frames and filling.
+class WholeObjectTracker:
+    """Tracks objects through the frames of one shot, from the marked frame outward, so that a user sees them grow.
 
     Args:
         sam: The network.
@@ -59,11 +54,13 @@ class WholeObjectTracker(KeyFrameTracker):
         *,
         is_for_hiding: bool = False,
     ) -> None:
-        self.shot, self._preset = shot, replace(preset, tracking=preset.tracking or QualityPreset.tracking)
-        super().__init__(sam, shot, choose_side(self._preset))
-        refiner = DetailRefiner(preset.detail, runtime, is_parallel=True)
-        self._filler = Filler(NetworkDetail(refiner, preset.key_detail), None if is_for_hiding else sam)
-        self._search = Search(is_generous=is_for_hiding)
+        self.shot, self._rules = shot, choose_rules(preset, is_for_hiding)
+        self._finder = Finder(shot, sam, self._rules.drawing_side, shot.positions[0])
+        self._detail = NetworkDetail(DetailRefiner(preset.detail, runtime, is_parallel=True), preset.key_detail)
+
+    def close_up(self, position: int, around: Mask) -> CloseUp:
+        """Return the part of a frame around a mask of the shot's `map_shape`; the whole frame for an empty mask."""
+        return self._finder.read_close_up(position, place_window(around))
 
     def track(self, mask: Mask, positions: range, read_stored: ReadMask | None = None) -> Iterator[TrackedFrame]:
         """Yield an object in all frames of some positions but the first.
@@ -75,38 +72,26 @@ class WholeObjectTracker(KeyFrameTracker):
         """
         if len(positions) < 2 or not mask.any():
             return
-        first = self.begin(positions[0], np.where(mask, CERTAIN, -CERTAIN), mask)
-        create_group = partial(_GivenObject, first=first, positions=positions, read_stored=read_stored)
-        budgets = [create_budget(self._preset, self._search)]
-        tracking = ShotTracking(self._sam, self._preset, budgets, create_group, search=self._search)
-        filled = (
-            maps for interval in self._feed(tracking, positions) for maps in fill_interval(self._filler, interval)
-        )
-        for maps in islice(filled, 1, None):
-            yield TrackedFrame(maps.frame.index, probability_from_uint8(maps.values), maps.hair)
+        track = Track([Reference.from_mask(positions[0], place_window(mask), mask)], is_main=True)
+        drawer = IntervalDrawer(self._finder, self._detail, self._rules)
+        for source, target in pairwise(self._follow(track, positions, read_stored)):
+            if source.position < target.position:
+                maps = drawer.draw(Interval(source, target), self.shot)[1:]
+                maps += drawer.draw(Interval(target, target), self.shot)
+            else:
+                maps = drawer.draw(Interval(target, source), self.shot)[::-1]
+            for item in maps:
+                values = np.zeros_like(item.values) if is_blank(item.frame.decoded) else item.values
+                yield TrackedFrame(item.frame.index, probability_from_uint8(values), item.hair)
 
-    def _feed(self, tracking: ShotTracking, positions: range) -> Iterator[Interval]:
-        """Give the tracker some frames, and yield what it finishes."""
-        frames, interval = map(self.shot.frame, positions), self._preset.key_interval
-        for frame, flows, *_ in select_key_frames(frames, create_rough_flow(), key_interval=interval, is_sparse=True):
-            yield from tracking.add(frame, is_eligible=bool(flows))
-        yield from tracking.finish()
-
-
-class _GivenObject(PromptedGroup):
-    """The object of `WholeObjectTracker.track`. The tracker counts the frames from 0, in the order of `positions`."""
-
-    def __init__(self, tracker: KeyFrameTracker, first: Track, positions: range, read_stored: ReadMask | None) -> None:
-        super().__init__(tracker)
-        self._first, self._positions, self._read_stored = first, positions, read_stored
-
-    def advance(self, source: int, target: int, around: Mask | None = None) -> None:
-        """Track the object into a key frame, near its stored mask: in a whole frame, SAM 2 may take a neighbor."""
-        [track] = self.tracks
-        stored = self._read_stored(self._positions[target]) if self._read_stored else None
-        if stored is not None and source in track.logits:
-            stored = touched_regions(stored, track.logits[source] > 0)
-        super().advance(source, target, stored)
-
-    def _begin(self) -> Track:
-        return Track(self._first.references, {0: self._first.logits[self._positions[0]]})
+    def _follow(self, track: Track, positions: range, read_stored: ReadMask | None) -> Iterator[Anchor]:
+        """Yield the anchors of an object, the marked frame first."""
+        last = last_visible = track.examples[0]
+        for position in *positions[: -1 : self._rules.max_spacing // 2], positions[-1]:
+            windows = {}
+            if read_stored and last.is_visible:  # in a whole frame, SAM 2 may take a neighbor
+                windows[position] = place_window(last.mask | touched_regions(read_stored(position), last.mask))
+            known = {reference.position: reference for reference in (last_visible, last)}
+            last = Trail(self._finder, track, known, self._rules, windows).follow(position)
+            last_visible = last if last.is_visible else last_visible
+            yield Anchor(self._finder.create_empty(position, last.window), {track: last})

@@ -19,8 +19,8 @@ from isomer.flow.shot import Shot
 from isomer.masks import Logits, Mask, Probability, find_window, iou
 from isomer.media.images.resize import downscale
 from isomer.objects.geometry import depth_in, draw_box
-from isomer.objects.tracking.close_up import CERTAIN, CloseUp, Sought
 from isomer.runtime.networks.sam2 import SMALL_SIDE, Memory, Sam2
+from isomer.tracking.close_up import CERTAIN, CloseUp, Sought
 
 REACH = 0.02
 """How far a flaw may spread from one frame to the next, as a fraction of the frame's diagonal."""

@@ -34,8 +34,6 @@ class FrameWindow(ABC):
         cached_frames: Number of frames whose flow is kept, up to 2 MB each.
     """
 
-    _CACHES = "_matches", "_steps", "_grays"
-
     def __init__(self, cached_frames: int) -> None:
         self._cached_frames = cached_frames
         self._matches: OrderedDict[tuple[int, int], KeyFrameInterval] = OrderedDict()
@@ -120,12 +118,3 @@ class HeldFrames(FrameWindow):
         self._frames = {n: frame for n, frame in self._frames.items() if n >= position}
         self._matches = OrderedDict(item for item in self._matches.items() if item[0][0] >= position)
         self._drop_unused()
-
-    def copy(self, start: int, end: int) -> HeldFrames:
-        """Return some frames and their two neighbors for another thread, with the flow that is known of them."""
-        part = HeldFrames(self._cached_frames)
-        part._frames = {n: frame for n, frame in self._frames.items() if start - 1 <= n <= end + 1}
-        part._grays = {n: gray for n, gray in self._grays.items() if n in part}
-        part._steps = {step: link for step, link in self._steps.items() if step[0] in part and step[1] in part}
-        part._matches.update(item for item in self._matches.items() if item[0][0] in part and item[0][1] in part)
-        return part

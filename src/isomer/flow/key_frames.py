@@ -1,7 +1,7 @@
 """Select the key frames of a video and estimate their optical flow.
 
-A key frame is one in which a network draws the objects; the frames between two are filled in from them. With the
-tracker, the frames selected here are only eligible: it takes some of them, and adds others.
+A key frame is one in which a network draws the objects; the frames between two are filled in from them. The
+tracker selects its own.
 """
 
 from collections import deque
@@ -69,7 +69,7 @@ class FlowEnds(NamedTuple):
 
 
 def create_rough_flow() -> FlowEstimator:
-    """Return an estimator that is just good enough to select the eligible frames."""
+    """Return an estimator that is just good enough to tell whether a video is slow."""
     return DISFlow(refinements=0, stride=6)
 
 
@@ -99,14 +99,6 @@ def select_key_frames(
         key_interval: Largest distance between key frames; 1 makes all frames key frames, above 12 it counts as 12.
         is_sparse: Whether to allow twice that motion, for maps that get their detail later.
     """
-    selected = select_key_pairs(frames, estimator, max_step, both=both, key_interval=key_interval, is_sparse=is_sparse)
-    return map(itemgetter(0), selected)
-
-
-def select_key_pairs(
-    frames: Iterable[Frame], estimator: FlowEstimator, max_step: int, *, both: bool, key_interval: int, is_sparse: bool
-) -> Iterator[tuple[FrameMotion, tuple[FlowEnds, ...]]]:
-    """Yield what `select_key_frames` does, with the frames of each flow, so that a better one can be estimated."""
     max_motion = 2 * MAX_MOTION if is_sparse else MAX_MOTION
     for _, shot in groupby(split_into_shots(frames), key=itemgetter(0)):
         yield from _process_shot((item[1:] for item in shot), estimator, max_step, both, key_interval, max_motion)
@@ -127,38 +119,38 @@ def _process_shot(
     both: bool,
     key_interval: int,
     max_motion: float,
-) -> Iterator[tuple[FrameMotion, tuple[FlowEnds, ...]]]:
+) -> Iterator[FrameMotion]:
     """Yield the frames of one shot, given with their position in the video."""
     key_interval, max_step = min(key_interval, MAX_KEY_DISTANCE), min(max_step, MAX_STEP)
     past: deque[Frame] = deque(maxlen=max_step)  # newest first
     upcoming = deque(islice(frames, max_step + 1))  # the current frame, then later ones
     step, next_key = 1, 0
 
-    def estimate(frame: Frame) -> tuple[FrameMotion, tuple[FlowEnds, ...]]:
+    def estimate(frame: Frame) -> FrameMotion:
         forward_step, backward_step = min(step, len(upcoming) - 1), min(step, len(past))
         pairs = []
         if forward_step and (both or forward_step >= backward_step):
             pairs.append(FlowEnds(frame, upcoming[forward_step][1], forward_step))
         if backward_step and (both or not pairs):
             pairs.append(FlowEnds(frame, past[backward_step - 1], -backward_step))
-        estimated = [(pair, pair.estimate(estimator), abs(pair.step)) for pair in pairs or [FlowEnds(frame, frame, 0)]]
+        estimated = [(pair.estimate(estimator), abs(pair.step)) for pair in pairs or [FlowEnds(frame, frame, 0)]]
         if both and len(estimated) == 1:
             estimated *= 2
-        used, flows, steps = zip(*estimated, strict=True)
-        return FrameMotion(frame, flows, steps, starts_shot=not past), used
+        flows, steps = zip(*estimated, strict=True)
+        return FrameMotion(frame, flows, steps, starts_shot=not past)
 
     while upcoming:
         position, frame = upcoming[0]
         if position < next_key and len(upcoming) > 1:
-            yield FrameMotion(frame, (), (), starts_shot=False), ()
+            yield FrameMotion(frame, (), (), starts_shot=False)
         else:
             is_anchor = position % ANCHOR_INTERVAL == 0 and bool(past)
             step = 1 if is_anchor else step
-            key, pairs = estimate(frame)
+            key = estimate(frame)
             while is_anchor and step < max_step and is_slow(key.flows[0]):  # the step is found again, not inherited
                 step = min(2 * step, max_step)
-                key, pairs = estimate(frame)
-            yield key, pairs
+                key = estimate(frame)
+            yield key
             motion = _measure_motion(key.flows[0])
             if motion < _SLOW:
                 step = min(2 * step, max_step)

@@ -1,8 +1,9 @@
 """Inputs of the network: each key frame with a color image of its optical flow."""
 
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import replace
 from functools import partial
+from itertools import islice
 from threading import Lock
 from typing import NamedTuple
 
@@ -11,8 +12,8 @@ from numpy.typing import NDArray
 
 from isomer.errors import ArgumentWarning, warn_about_maps
 from isomer.flow import Flow, FlowEstimator, flow_to_image
-from isomer.flow.cuts import is_blank
-from isomer.flow.key_frames import FlowEnds, create_rough_flow, select_key_pairs
+from isomer.flow.frame_window import FrameWindow
+from isomer.flow.key_frames import MAX_STEP, FlowEnds, create_rough_flow, is_slow, select_key_frames
 from isomer.media import Frame
 from isomer.media.images.resize import network_size, resize_image
 from isomer.options import QualityPreset
@@ -44,23 +45,6 @@ class PreparedFrame(NamedTuple):
     network_input: NetworkInput | None
 
 
-class CandidateFrame(NamedTuple):
-    """A frame for the tracker, which selects its key frames itself.
-
-    Attributes:
-        frame: The frame.
-        is_eligible: Whether enough motion or time has passed for a key frame. Others become one only for a special
-            reason, such as the end of a shot.
-        starts_shot: Whether it is the first frame of a shot.
-        create_input: Returns the input of the network for the frame or, given True, for its mirror image.
-    """
-
-    frame: Frame
-    is_eligible: bool
-    starts_shot: bool
-    create_input: Callable[[bool], NetworkInput]
-
-
 class InputBuilder:
     """Selects the key frames of videos and creates their network inputs.
 
@@ -74,8 +58,9 @@ class InputBuilder:
     def __init__(self, estimator: FlowEstimator, preset: QualityPreset, stride: int, max_step: int) -> None:
         self._estimator, self._lock = estimator, Lock()
         self._size, self._stride, self._views = preset.size, stride, preset.views
-        self._select_key_pairs = partial(
-            select_key_pairs,
+        self._max_step = min(max_step, MAX_STEP)
+        self._select_key_frames = partial(
+            select_key_frames,
             max_step=max_step,
             both=preset.views > 1,
             key_interval=preset.key_interval,
@@ -84,19 +69,19 @@ class InputBuilder:
 
     def prepare(self, frames: Iterable[Frame]) -> Iterator[PreparedFrame]:
         """Yield all frames of a video, key frames with their network input."""
-        for motion, _ in self._select_key_pairs(frames, self._estimate):
+        for motion in self._select_key_frames(frames, self._estimate):
             is_key = bool(motion.flows)
             network_input = self._create_input(motion.frame, motion.flows) if is_key else None
             yield PreparedFrame(motion.frame, is_key, motion.starts_shot, network_input)
 
-    def list_candidates(self, frames: Iterable[Frame]) -> Iterator[CandidateFrame]:
-        """Yield all frames of a video for the tracker. Few get a vote, so a rough flow selects the eligible ones."""
-        rough = timed("flow")(create_rough_flow().__call__)
-        for (frame, _, _, starts_shot), pairs in self._select_key_pairs(frames, rough):
-            if starts_shot:
-                earlier = frame
-            yield CandidateFrame(frame, bool(pairs), starts_shot, partial(self._create_late, frame, earlier, pairs))
-            earlier = frame
+    def create_in_shot(self, frames: FrameWindow, position: int) -> NetworkInput:
+        """Return the network input of any frame of a shot. A rough flow finds the temporal step that shows motion."""
+        step, rough = 1, timed("flow")(create_rough_flow().__call__)
+        while step < self._max_step and is_slow(next(_find_flow_ends(frames, position, step)).estimate(rough)):
+            step = min(2 * step, self._max_step)
+        pairs = islice(_find_flow_ends(frames, position, step), self._views)
+        flows = [pair.estimate(self._estimate) for pair in pairs]
+        return self._create_input(frames.frame(position), (flows[0], flows[-1]))
 
     def create_input(self, frame: Frame, earlier: Frame) -> NetworkInput:
         """Return the network input of a frame that has no later one yet; `earlier` may be the frame itself."""
@@ -112,21 +97,10 @@ class InputBuilder:
         with self._lock:
             return self._estimator(source, target)
 
-    def _create_late(
-        self, frame: Frame, earlier: Frame, pairs: tuple[FlowEnds, ...], is_mirrored: bool
-    ) -> NetworkInput:
-        if pairs:
-            flows = tuple(pair.estimate(self._estimate) for pair in pairs)
-        else:
-            flows = (-self._estimate(frame, frame if is_blank(earlier.decoded) else earlier),) * 2
-        return self._create_input(frame, flows, is_mirrored)
-
     @timed("resize")
-    def _create_input(self, frame: Frame, estimated: tuple[Flow, ...], is_mirrored: bool = False) -> NetworkInput:
+    def _create_input(self, frame: Frame, estimated: tuple[Flow, ...]) -> NetworkInput:
         size = self.network_size(*frame.size)
         image = frame.decoded.resize(size)
-        if is_mirrored:
-            image, estimated = np.ascontiguousarray(image[:, ::-1]), tuple(map(mirror_flow, estimated))
         images, flows = [image], [estimated[0]]
         if self._views > 1:
             forward, backward = estimated
@@ -135,6 +109,16 @@ class InputBuilder:
         with timed("flow colours"):
             flow_images = [resize_image(flow_to_image(flow), size) for flow in flows[: self._views]]
         return NetworkInput(np.stack(images[: self._views]), np.stack(flow_images))
+
+
+def _find_flow_ends(frames: FrameWindow, position: int, step: int) -> Iterator[FlowEnds]:
+    """Return a frame with a later and an earlier one, as far as its shot has them; the one further away first."""
+    steps = [
+        next((direction * n for n in range(step, 0, -1) if position + direction * n in frames), 0)
+        for direction in (1, -1)
+    ]
+    steps = sorted(filter(None, steps), key=abs, reverse=True) or [0]
+    return (FlowEnds(frames.frame(position), frames.frame(position + n), n) for n in steps)
 
 
 def limit_size(preset: QualityPreset) -> QualityPreset:

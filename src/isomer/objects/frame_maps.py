@@ -1,8 +1,8 @@
 """The record of a frame with its result, as all stages hand it on and as results store it."""
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, field, replace
-from itertools import groupby
+from itertools import count, groupby
 from typing import NamedTuple
 
 import cv2
@@ -12,13 +12,6 @@ from numpy.typing import NDArray
 from isomer.flow import Flow
 from isomer.media import Frame, LabelMap
 from isomer.media.labels import extend_labels
-
-
-class LateObject(NamedTuple):
-    """An object that the earlier frames of its shot lack, because the tracker has found it late."""
-
-    values: NDArray[np.uint8]  # its map times 255, of any size; with a crop, of that part of the frame
-    id: int = 1  # if objects get IDs
 
 
 class FrameMaps(NamedTuple):
@@ -34,9 +27,7 @@ class FrameMaps(NamedTuple):
         names: Names that the detector has given to objects so far, by ID.
         holders: ID of the object that holds, wears or rides a thing, by the ID of the thing.
         flow: Flow to the frame before, float32 [h, w, 2]; None at the start of a shot or if it was not requested.
-        late: The objects that begin here only because they were found late.
         guesses: ID of the earlier object that one probably is, by its own ID.
-        is_restart: Whether tracking begins anew here, so that a shard can begin here too.
         hair: Where the objects have hair or fur, a coarse map for their edges; None if that is not known.
     """
 
@@ -48,9 +39,7 @@ class FrameMaps(NamedTuple):
     names: Mapping[int, str] = {}
     holders: Mapping[int, int] = {}
     flow: Flow | None = None
-    late: Sequence[LateObject] = ()
     guesses: Mapping[int, int] = {}
-    is_restart: bool = False
     hair: NDArray[np.uint8] | None = None
 
     def to_labels(self, threshold: float) -> LabelMap:
@@ -71,31 +60,28 @@ class FrameMaps(NamedTuple):
         return self._replace(values=values, main_values=main_values, owners=owners)
 
 
-def split_into_parts(frames: Iterable[FrameMaps], first: int = 0) -> Iterator[tuple[Iterator[FrameMaps], int]]:
-    """Split a video at its cuts and restarts. A stage that looks no further gives shards the maps of the whole.
+def split_at_cuts(frames: Iterable[FrameMaps], first: int = 0) -> Iterator[tuple[Iterator[FrameMaps], int]]:
+    """Yield the maps of each shot with the position of its first frame, given that of the first frame of all."""
+    start, positions = first, count(first)
 
-    Each part comes with the position of its first frame in it, which is 0 unless a run goes on at `first`.
-    """
-    part = 0
+    def find_start(maps: FrameMaps) -> int:
+        nonlocal start
+        position = next(positions)
+        start = position if maps.starts_shot else start
+        return start
 
-    def number_part(maps: FrameMaps) -> int:
-        nonlocal part
-        part += maps.starts_shot or maps.is_restart
-        return part
-
-    return ((together, 0 if number else first) for number, together in groupby(frames, number_part))
+    return ((together, position) for position, together in groupby(frames, find_start))
 
 
 @dataclass
 class Beginnings:
-    """What stored maps do not show: where shots and late objects begin, by position, and what is known of the IDs.
+    """What stored maps do not show: where shots begin, by position, and what is known of the IDs.
 
     Attributes:
         warnings: What the user has been told about the maps, and has to be told again when they are used again.
     """
 
     shots: list[int] = field(default_factory=list)
-    late: list[tuple[int, LateObject]] = field(default_factory=list)
     names: dict[int, str] = field(default_factory=dict)
     holders: dict[int, int] = field(default_factory=dict)
     guesses: dict[int, int] = field(default_factory=dict)
@@ -108,13 +94,11 @@ class Beginnings:
 
     def shift(self, frames: int) -> Beginnings:
         """Return the same beginnings, so many frames later."""
-        late = [(position + frames, obj) for position, obj in self.late]
-        return replace(self, shots=[position + frames for position in self.shots], late=late)
+        return replace(self, shots=[position + frames for position in self.shots])
 
     def add(self, position: int, maps: FrameMaps) -> None:
         """Note what begins in a frame."""
         self.shots += [position] if maps.starts_shot else []
-        self.late += ((position, late) for late in maps.late)
         self.names |= maps.names
         self.holders |= maps.holders
         self.guesses |= maps.guesses

@@ -6,7 +6,7 @@ import cv2
 import numpy as np
 from numpy.typing import NDArray
 
-from isomer.masks import Mask, find_window
+from isomer.masks import Mask, find_window, label_mask
 from isomer.objects.rules import RULES
 
 type Point = tuple[float, float]
@@ -130,6 +130,13 @@ def remove_thin(mask: Mask, thickness: float) -> Mask:
     """Return a mask without what is thinner than so many pixels."""
     side = max(round(thickness), 1) | 1
     return np.asarray(cv2.morphologyEx(mask.view(np.uint8), cv2.MORPH_OPEN, np.ones((side, side), np.uint8)) > 0)
+
+
+def split_regions(mask: Mask, min_area: float) -> list[Mask]:
+    """Return the connected regions of a mask that have more than an area in pixels, the largest first."""
+    _, labels = label_mask(mask)
+    areas = np.bincount(labels[mask])
+    return [labels == label for label in np.argsort(-areas, kind="stable") if areas[label] > min_area]
 
 
 def largest_region(mask: Mask) -> Mask:

@@ -5,7 +5,7 @@
 
 from collections.abc import Callable
 from functools import cache, cached_property, partial
-from typing import NamedTuple
+from typing import NamedTuple, Self
 
 import cv2
 import numpy as np
@@ -32,7 +32,9 @@ type Describe = Callable[[NDArray[np.uint8]], NDArray[np.float32]]
 """Function from a square RGB image to the features of its patches, [h, w, n]."""
 
 
-class _Patches(NamedTuple):
+class Patches(NamedTuple):
+    """The patches of an object, in an order that shows no picture."""
+
     features: NDArray[np.float16]  # of length 1, [n, channels]
     colors: NDArray[np.float32]  # logarithms of brightness, red by green and blue by green, [n, 3]
 
@@ -54,17 +56,21 @@ class ObjectView:
         parts = [layer, top[find_window(top[..., 3] > 0)]] if height > _TALL * width else [layer]
         self._squares, self._describe = [_to_square(part) for part in parts if part.size], describe
 
-    @cached_property
-    def _parts(self) -> list[_Patches]:
-        return [_read_patches(square, self._describe) for square in self._squares]
+    @classmethod
+    def from_parts(cls, parts: list[Patches]) -> Self:
+        """Return the view that has had these `parts`."""
+        view = cls.__new__(cls)
+        view.parts = parts
+        return view
 
-    def stored_attributes(self) -> dict[str, object]:
-        """Return what `isomer.system.records` stores: the features without the picture, which may show a face."""
-        return {"_parts": self._parts}
+    @cached_property
+    def parts(self) -> list[Patches]:
+        """What is compared of the object and, if it is tall, of its top."""
+        return [_read_patches(square, self._describe) for square in self._squares]
 
     def compare(self, other: ObjectView) -> float:
         """Return the likeness to another view, up to 1."""
-        return max((max(_compare(a, b), _compare(b, a)) for a in self._parts for b in other._parts), default=0)
+        return max((max(_compare(a, b), _compare(b, a)) for a in self.parts for b in other.parts), default=0)
 
 
 def load_describer(runtime: Runtime) -> Describe:
@@ -85,7 +91,7 @@ def _to_square(layer: NDArray[np.uint8]) -> NDArray[np.uint8]:
     return square
 
 
-def _read_patches(square: NDArray[np.uint8], describe: Describe) -> _Patches:
+def _read_patches(square: NDArray[np.uint8], describe: Describe) -> Patches:
     alpha = square[..., 3:] / np.float32(255)
     features = describe(np.asarray(alpha * square[..., :3] + (1 - alpha) * _GRAY, np.uint8))
     means = np.dstack([alpha * square[..., :3], alpha]).reshape(_CELLS, PATCH, _CELLS, PATCH, 4).mean((1, 3))
@@ -95,10 +101,10 @@ def _read_patches(square: NDArray[np.uint8], describe: Describe) -> _Patches:
     colors = np.column_stack([(red + green + blue) / 3, red - green, blue - green])
     directions = (features / np.linalg.norm(features, axis=1, keepdims=True)).astype(np.float16)
     order = np.argsort(colors[:, 0], kind="stable")  # in the order of their places, the colors would be a thumbnail
-    return _Patches(directions[order], colors[order])
+    return Patches(directions[order], colors[order])
 
 
-def _compare(one: _Patches, other: _Patches) -> float:
+def _compare(one: Patches, other: Patches) -> float:
     """Return how well the patches of one part are found in another, which may show more."""
     similarity = one.features.astype(np.float32) @ other.features.astype(np.float32).T
     shapes = np.sort(similarity.max(1))[len(similarity) // 2 :].mean()  # the worse half may be hidden in the other

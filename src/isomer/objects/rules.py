@@ -1,4 +1,4 @@
-"""The tuned values of choosing and tracking; `benchmarks/everyday.py --rule NAME=VALUE` measures another."""
+"""The tuned values of wholes and detected objects; `benchmarks/everyday.py --rule NAME=VALUE` tries another."""
 
 from dataclasses import dataclass
 
@@ -35,72 +35,3 @@ class ChoiceRules:
 
 
 RULES = ChoiceRules()
-
-
-@dataclass(frozen=True)
-class TrackingRules:
-    """The values of the stage that tracks. Support is the fraction of a mask that the proposer's map shows."""
-
-    # frames from the next one to be finished to the last one that is read
-    look_ahead: int = 48
-    # frames between two votes of the proposer; twice as many while they agree with the objects
-    vote_interval: int = 12
-    # support from which on an object begins or returns, and below which it ends
-    min_support: float = 0.6
-    lost_support: float = 0.15
-    # area from which on a region that no object explains may become one, and from which on it may in a few frames
-    # only; both as fractions of the area of all objects
-    min_area: float = 0.04
-    large_area: float = 0.25
-    # area below which a region belongs to the object that it is attached to, as a fraction of that object's area
-    attached_area: float = 0.2
-    # frames between two tries to add a smaller region
-    retry_interval: int = 96
-    # area, as a fraction of the frame, from which on something at rest that the camera turns to is a new object
-    near_area: float = 0.08
-    # number of tracks in a group from which on further objects share one
-    max_tracks: int = 12
-    # the same for objects that are to be hidden; a shared track loses somebody more easily
-    max_hidden: int = 24
-    # number of bystanders at one time, unless they are to be hidden
-    max_bystanders: int = 6
-    # number of things at one time that they hold
-    max_things: int = 3
-    # disagreement of two frames' masks that is a gap of 1: the diameter of a disk as a fraction of the diagonal, or an
-    # area as a fraction of that of the objects
-    max_gap_thickness: float = 0.025
-    max_gap_area: float = 0.15
-    # frames from which on the next key frame is due, and up to which it may be left out
-    key_distance: int = 10
-    calm_distance: int = 24
-    # gap of the last interval, per frame, up to which one key frame is left out, and up to which a second one is
-    steady_gap: float = 0.075
-    calm_gap: float = 0.02
-    # frames of a shot after which a small close-up stands in for every second calm key frame; in a shorter shot
-    # its networks would take longer to load than it saves
-    check_start: int = 480
-
-
-TRACKING = TrackingRules()
-
-
-@dataclass(frozen=True)
-class KeyFramePace:
-    """How many key frames the tracker takes. Gaps are those of `isomer.objects.tracking.gaps`."""
-
-    # whether it takes all that motion asks for, instead of few with small close-ups between them
-    is_dense: bool
-    # gap from which on the frame in the middle of two key frames becomes one
-    max_gap: float
-    # multiple of that gap that a key frame is worth where much of the picture moves
-    motion_urgency: float
-    # time for further key frames that the tracker gets in each `key_interval`, and the most that it can save up, in
-    # runs of SAM 2's encoder
-    allowance: float
-    max_savings: float
-
-
-SPARSE = KeyFramePace(is_dense=False, max_gap=4, motion_urgency=3, allowance=1.5, max_savings=24)
-"""The usual pace."""
-DENSE = KeyFramePace(is_dense=True, max_gap=1, motion_urgency=1.5, allowance=3, max_savings=48)
-"""The pace of fine drawing, and for hiding, where no limb may be late."""

@@ -2,10 +2,10 @@
 
 For a cover, a missed pixel is worse than a wrong one. So there is one policy for all that is hidden, in any quality:
 
-- Its masks are *drawn for hiding* (`MapTask.is_for_hiding`): by the tracker, with many key frames that only add to each
-  other, and without the guesses of bars and of a screen. Masks that were drawn for a cutout get a second run of that
-  kind, the *search*; see `isomer.pipeline.hiding`.
-- No frame is written before all are tracked, so an object that is found late is covered from its first frame on.
+- Its masks are *drawn for hiding* (`MapTask.is_for_hiding`): by the tracker, with many key frames that keep all that
+  any network shows (`isomer.tracking.rules`), and without the guesses of bars and of a screen. Masks that were drawn
+  for a cutout get a second run of that kind, the *search*; see `isomer.pipeline.hiding`.
+- No frame is written before all are tracked, so that each shot is judged as a whole, also in a pipe.
 - Nothing is written if the main object or a chosen one is not found.
 """
 

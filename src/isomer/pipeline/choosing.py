@@ -1,8 +1,11 @@
 """Find the objects of a video with the detector, and choose those to track."""
 
+import math
 from collections.abc import Iterable
 from functools import partial
 from itertools import starmap
+
+import numpy as np
 
 from isomer.flow.shot import Shot
 from isomer.masks import Window
@@ -11,8 +14,8 @@ from isomer.media.bars import mark_bars
 from isomer.objects.cropping import CroppedFrame, crop_frames
 from isomer.objects.detection.choice import Choice, Wish, choose
 from isomer.objects.detection.detected_objects import DetectedObject, link_sightings
-from isomer.objects.detection.sightings import detect_in_frame, is_named_again, sample_positions, search_closely
-from isomer.objects.rules import RULES, TRACKING
+from isomer.objects.detection.sightings import detect_in_frame, is_named_again, search_closely
+from isomer.objects.rules import RULES
 from isomer.objects.tracked_object import FrameTime
 from isomer.options import VideoOptions
 from isomer.options.object_names import find_name
@@ -22,10 +25,10 @@ from isomer.runtime import Runtime
 from isomer.runtime.networks.detector import load_detector
 from isomer.storage.shots import list_shots, read_images
 from isomer.system.steps import SEARCHING, advance
+from isomer.tracking.anchors import list_anchors
+from isomer.tracking.rules import Rules
 
-_SAMPLING = {"fast": (TRACKING.look_ahead, 1)}  # from further away, the tracker could not trace an object back
-_USUAL_SAMPLING = 40, 3
-"""Largest distance of two frames in which objects are sought, and the fewest of these in a shot; by quality."""
+_MIN_SAMPLES = 3  # frames of a shot in which objects are sought; the quality `fast` needs only one
 
 
 def choose_objects(frames: Iterable[Frame], options: VideoOptions, wish: Wish) -> list[Choice]:
@@ -39,7 +42,7 @@ def choose_objects(frames: Iterable[Frame], options: VideoOptions, wish: Wish) -
 
     def find_in_shot(positions: range, window: Window | None) -> list[DetectedObject]:
         shot, sightings = Shot(partial(read_images, CheckedFrames(frames, window), times), positions), []
-        samples = sample_positions(positions, *_SAMPLING.get(options.quality, _USUAL_SAMPLING))
+        samples = _select_samples(positions, 1 if options.quality == "fast" else _MIN_SAMPLES)
         sampled = ((position, detect_in_frame(shot, position, detect)) for position in samples)
         for position, found in search_closely(shot, detect, wish.hidden) if wish.hidden else sampled:
             sightings.append(found)
@@ -53,6 +56,17 @@ def choose_objects(frames: Iterable[Frame], options: VideoOptions, wish: Wish) -
     objects = list(starmap(find_in_shot, shots.items()))
     advance(SEARCHING, len(times))
     return [choice for choices in choose(objects, wish) for choice in choices]
+
+
+def _select_samples(positions: range, fewest: int) -> list[int]:
+    """Return the frames of a shot in which objects are sought: the anchors nearest to the middles of equal parts.
+
+    Other frames would become anchors, and so change the main mask.
+    """
+    anchors = np.array(list_anchors(positions, Rules()))
+    count = max(math.ceil(len(positions) / Rules.max_spacing), fewest)
+    middles = (positions[(2 * part + 1) * len(positions) // (2 * count)] for part in range(count))
+    return sorted({int(anchors[np.abs(anchors - middle).argmin()]) for middle in middles})
 
 
 def list_cropped_shots(

@@ -3,7 +3,7 @@
 import logging
 import warnings
 from collections.abc import Callable, Generator, Iterable, Iterator
-from contextlib import closing, suppress
+from contextlib import closing
 from dataclasses import replace
 from functools import partial
 from itertools import islice
@@ -27,7 +27,7 @@ from isomer.pipeline.hiding.search import add_search
 from isomer.pipeline.points import Location
 from isomer.pipeline.selection import open_selection
 from isomer.pipeline.shot_identities import describe_unsure_shots, find_unsure_shots
-from isomer.pipeline.storage.store import LateObjectError, Store, load_stream, plan_segmenting
+from isomer.pipeline.storage.store import Store, load_stream, plan_segmenting
 from isomer.pipeline.storage.stored_edges import StoredEdges
 from isomer.pipeline.stream import Stream
 from isomer.runtime import Runtime
@@ -78,22 +78,16 @@ def feed_frames[Result](
     options: VideoOptions,
     stream: Stream | None = None,
 ) -> Result:
-    """Call a function with the segmented frames of a video, and return what it returns; see `segment_frames`.
-
-    If the frames that it has got lack a late object, they end with an error, and it is called again.
-    """
+    """Call a function with the segmented frames of a video, and return what it returns; see `segment_frames`."""
     if options.needs_all_frames:
         with closing(segment_frames(frames, options, stream)) as segmented:
             return write(segmented)
     with (
         Results(threshold=options.threshold) as results,
         Store(frames, results, options, stream, has_objects=False, only_selected=True) as store,
+        closing(_read_store(store)) as segmented,
     ):
-        with suppress(LateObjectError), closing(_read_store(store)) as segmented:
-            return write(segmented)
-        _log.info("an object was found late, so the outputs are written again")
-        with closing(_read_store(store)) as segmented:
-            return write(segmented)
+        return write(segmented)
 
 
 def _read_store(store: Store) -> SegmentedFrames:

@@ -5,19 +5,18 @@ from dataclasses import replace
 
 from isomer.corrections.session import Session
 from isomer.errors import ArgumentError
-from isomer.flow.cuts import split_into_shots
 from isomer.media import Frame, FrameSource
 from isomer.media.labels import object_ids
 from isomer.media.reading.sampling import resolve_timecode
 from isomer.objects.corrections import Correction
 from isomer.objects.tracked_object import FrameTime
-from isomer.objects.tracking.named import ChosenPoint
 from isomer.objects.video_objects import position_of
 from isomer.options import VideoOptions
 from isomer.options.object_selector import FramePoint, format_point, parse_point, parse_selector, to_fractions
 from isomer.pipeline.hiding.objects import lacks_search, view_results
 from isomer.pipeline.storage.store import finish_tracking, open_session
 from isomer.storage import Results
+from isomer.tracking.prompts import ChosenPoint
 
 type Location = str | tuple[float, float, int | float | str]
 """A point with its time, such as `"0.42,0.55@3.2s"` or `(538, 396, 80)`."""
@@ -53,15 +52,14 @@ def locate_point(frames: Iterable[Frame], at: Location) -> ChosenPoint:
     Raises:
         ArgumentError: The point is not in the video.
     """
-    text, times, starts = str(format_point(at)), list[FrameTime](), dict[int, int]()
+    text, times = str(format_point(at)), list[FrameTime]()
     point = parse_point(text)
-    for shot, position, frame in split_into_shots(frames):
+    for frame in frames:
         times.append(FrameTime(frame.index, frame.time))
-        starts.setdefault(shot, position)
         if not point.time.timecode and (frame.index if point.time.is_index else frame.time) >= point.time.value:
             break
     position, point = _locate("at", text, point, times, frame.size)
-    return ChosenPoint((point.x, point.y), position, max(start for start in starts.values() if start <= position))
+    return ChosenPoint((point.x, point.y), position)
 
 
 def select_chosen[Options: VideoOptions](

@@ -56,8 +56,8 @@ class Segmenter:
         Args:
             frames: At least two `Frame`s, RGB images, uint8 [H, W, 3], or Pillow images, in order and of one size; or
                 an OpenCV capture. Images are copied. They are read in another thread unless `ahead` is 0, and several
-                times for `at`, `for_hiding`, `keep`, `drop` and `names`. A video from `open_frames` has the corrections
-                of the project beside it.
+                times if they are a list, an array or a file, or for `at`, `for_hiding`, `keep`, `drop` and `names`. A
+                video from `open_frames` has the corrections of the project beside it.
             object_threshold: Minimum probability of an object, in (0, 1), to give objects IDs in `labels`; None
                 for no IDs.
             at: Point on the object to segment instead of the main one, as (x, y, index of the frame). Whole numbers
@@ -88,8 +88,7 @@ class Segmenter:
     def feed[Result](self, frames: Frames, write: Callable[[SegmentedFrames], Result]) -> Result:
         """Call a function with the segmented frames of a video, and return what it returns.
 
-        Unlike a call of the segmenter, this traces an object that is found late back to the start of its shot. The
-        frames then end with an error, and the function is called again with all of them, so it has to start afresh.
+        Unlike a call of the segmenter, this reads any iterable several times, so that each shot is judged as a whole.
 
         Raises:
             InputError: As for a call; the frames have to be readable several times.

@@ -12,11 +12,11 @@ video. `threads` lets a step work ahead of the next one, and `timed_items` names
 changes a result.
 """
 
-from collections.abc import Generator, Iterator
+from collections.abc import Generator, Iterable, Iterator
 from contextlib import closing
 from functools import partial
-from itertools import chain, islice
-from typing import TYPE_CHECKING
+from itertools import islice
+from typing import TYPE_CHECKING, cast
 
 from isomer.edges.edge_refiner import RefineEdges
 from isomer.flow import Flow
@@ -29,35 +29,34 @@ from isomer.media.bars import mark_bars
 from isomer.media.labels import replace_ids
 from isomer.media.reading.sampling import chain_frames
 from isomer.objects.cropping import crop_frames, restore_maps
-from isomer.objects.filling.filler import Filler
-from isomer.objects.filling.frame_detail import NetworkDetail
 from isomer.objects.frame_maps import FrameMaps
 from isomer.objects.regions.frame_tracker import track_stream
-from isomer.objects.tracking.tracked_frames import track_frames
-from isomer.objects.tracking.tracked_intervals import fill_interval
 from isomer.objects.video_objects import add_labels
 from isomer.options import SegmenterOptions
-from isomer.pipeline.frames.checked_frames import open_capture, validate_frames
+from isomer.pipeline.frames.checked_frames import CheckedFrames, can_read_ahead, open_capture, validate_frames
 from isomer.pipeline.frames.fork_guard import check_process
+from isomer.pipeline.frames.seeking import SeekingVideo
+from isomer.pipeline.frames.shot_list import ShotList
 from isomer.pipeline.frames.still_frames import settle_maps
 from isomer.pipeline.frames.video_threads import VideoThreads
-from isomer.pipeline.map_task import MapTask
+from isomer.pipeline.map_task import SHOTS, MapTask
 from isomer.pipeline.maps.interpolated_frames import interpolate_frames
 from isomer.pipeline.maps.key_intervals import group_by_key_frame
 from isomer.pipeline.maps.live_frames import follow_live
-from isomer.pipeline.maps.main_maps import LivePredictor, Voter, predict_key_frames
+from isomer.pipeline.maps.main_maps import LivePredictor, predict_key_frames
 from isomer.pipeline.maps.median import take_medians
-from isomer.pipeline.maps.ropes import add_ropes
+from isomer.pipeline.maps.ropes import ROPES_REACH, add_ropes
 from isomer.pipeline.maps.screen import key_screen
 from isomer.pipeline.maps.smoothing import smooth
-from isomer.pipeline.resuming import skip_to_anchor_before, skip_to_second_anchor, start_tracker
+from isomer.pipeline.maps.tracked_frames import TrackedVideo
+from isomer.pipeline.resuming import skip_to_anchor_before, skip_to_second_anchor
 from isomer.pipeline.stream_networks import StreamNetworks
-from isomer.runtime.machine import count_workers
 from isomer.system.prefetch import prefetch
-from isomer.system.timing import timed_items
+from isomer.system.steps import CUTTING, count_items, plan_frames
+from isomer.system.timing import timed, timed_items
 
 if TYPE_CHECKING:
-    from isomer.pipeline.frames.checked_frames import Frames
+    from isomer.pipeline.frames.checked_frames import AnyFrame, Frames
     from isomer.pipeline.storage.stored_edges import StoredEdges
 
 
@@ -96,8 +95,8 @@ class Stream:
 
     def draw_maps(self, frames: Frames, task: MapTask = MapTask()) -> Generator[FrameMaps]:
         """Yield the probability maps of a video, as results store them. Closing this ends its threads."""
-        pictures = self._read(frames, task)  # outside of the generator, so that a wrong argument is refused at once
-        return self._draw(pictures, task)
+        parts = self._read(frames, task)  # outside of the generator, so that a wrong argument is refused at once
+        return self._draw(frames, parts, task)
 
     def _read(self, frames: Frames, task: MapTask) -> Iterator[Frame]:
         """Return the part of each frame that the networks get: the picture inside of its bars and the user's crop."""
@@ -108,20 +107,19 @@ class Stream:
             decoded = timed_items("cuts", mark_bars(decoded, task.pictures, waits=not task.is_live))
         return crop_frames(decoded, self._options.window)
 
-    def _draw(self, frames: Iterator[Frame], task: MapTask) -> Generator[FrameMaps]:
-        """Yield the maps of the whole frames, given the parts of `_read`."""
+    def _draw(self, video: Frames, frames: Iterator[Frame], task: MapTask) -> Generator[FrameMaps]:
+        """Yield the maps of the whole frames of a video, given the parts of `_read`."""
         first_frame = next(frames)
         frames = chain_frames([first_frame], frames)
         with VideoThreads(self._options, task, first_frame) as threads:
             del first_frame  # it may be large
-            frames = threads.read_ahead(frames)
 
             if task.is_live:
-                maps = self._follow_camera(frames, task, threads)
+                maps = self._follow_camera(threads.read_ahead(frames), task, threads)
             elif self.tracks:
-                maps = self._track(frames, task, threads)
+                maps = self._track(video, frames, task, threads)
             else:
-                maps = self._interpolate(frames, task, threads)
+                maps = self._interpolate(threads.read_ahead(frames), task, threads)
 
             # Before a green or blue screen, color decides the unsure pixels. Like bars, a screen is only a guess.
             if not task.is_for_hiding:
@@ -137,42 +135,30 @@ class Stream:
                 maps = map(partial(_add_flow, BackwardFlow()), maps)
             yield from threads.hand_over(maps)
 
-    def _track(self, frames: Iterator[Frame], task: MapTask, threads: VideoThreads) -> Iterator[FrameMaps]:
+    def _track(
+        self, video: Frames, frames: Iterator[Frame], task: MapTask, threads: VideoThreads
+    ) -> Iterator[FrameMaps]:
         """Return the maps of the usual way: the main network votes for objects, and SAM 2 draws them."""
-        networks = self._networks
-        preset = networks.preset
-        assert networks.sam
+        preset, tracked = self._networks.preset, TrackedVideo(self._networks, task, threads)
+        first = max(task.start - (ROPES_REACH if preset.has_ropes else 1), 0)  # the last two steps need earlier maps
 
-        # Find the cuts, and the frames in which enough has moved for a key frame.
-        candidates = threads.prefetch(timed_items("cuts", networks.inputs.list_candidates(frames)))
-
-        # The tracker begins without objects, or with the state that a stopped run has saved.
-        voter = Voter(networks)
-        start = start_tracker(candidates, task, networks, voter)
-        is_generous = start.state.search.is_generous  # whether to keep rather too much, as hiding does
-
-        # Choose the objects by the votes, and track them from key frame to key frame.
-        intervals = track_frames(start.candidates, voter, networks.sam, preset, start.state, start.offer_state)
-        intervals = timed_items("tracking", intervals)
-
-        # Fill in the frames between the key frames along the flow. Where that fails, SAM 2 reads a small close-up. It
-        # may lose a limb that the flow would only smear, so hiding does without. Intervals are filled side by side.
-        detail = NetworkDetail(networks.detail, preset.key_detail)
-        filler = Filler(detail, None if is_generous else networks.sam)
-        filled_intervals = threads.map(partial(fill_interval, filler), intervals, count_workers())
-        maps: Iterator[FrameMaps] = chain.from_iterable(filled_intervals)
+        # A file is read once for its cuts, so that each shot can be judged as a whole.
+        if can_read_ahead(video):
+            shots = _list_shots(video, frames, task, threads)
+            checked = video if isinstance(video, CheckedFrames) else CheckedFrames(cast("Iterable[AnyFrame]", video))
+            maps = tracked.draw_file(SeekingVideo(checked, shots, self._options.window, threads), shots, first)
+        else:
+            maps = tracked.draw_arriving(threads.read_ahead(frames))
 
         # A part that comes or goes for a single frame is flicker.
-        if not is_generous:
+        if not task.is_for_hiding:
             maps = take_medians(maps)
 
         # Taut ropes and rods are thinner than a pixel of SAM 2's masks.
         if preset.has_ropes:
-            maps = add_ropes(threads.prefetch(maps), start.position_in_part)
+            maps = add_ropes(threads.prefetch(maps), first)
 
-        # A stopped run has stored the first maps already. They were drawn again only for the two steps above.
-        maps = islice(maps, start.stored_frames, None)
-        return map(threads.fetch_frame_of, maps)
+        return islice(map(threads.fetch_frame_of, maps), task.start - first, None)
 
     def _interpolate(self, frames: Iterator[Frame], task: MapTask, threads: VideoThreads) -> Iterator[FrameMaps]:
         """Return the maps of the fast way, without the tracker: the main network draws the key frames itself."""
@@ -249,6 +235,18 @@ class Stream:
         if self._options.window:
             width, height = window_size(self._options.window)
         self._networks.warm_up(width, height)
+
+
+def _list_shots(video: Frames, frames: Iterator[Frame], task: MapTask, threads: VideoThreads) -> ShotList:
+    """Return the shots of a video from the notes, or else by reading the frames."""
+    if note := task.notes.read(SHOTS):
+        return ShotList.from_bytes(note)
+    plan_frames(CUTTING, video)
+    with timed("cuts"):
+        # A chosen object is sought after a white flash too.
+        shots = ShotList.read(count_items(CUTTING, threads.prefetch(frames)), ends_at_blank=task.search.point is None)
+    task.notes.write(SHOTS, shots.to_bytes())
+    return shots
 
 
 def _add_flow(estimate_flow: BackwardFlow, maps: FrameMaps) -> FrameMaps:

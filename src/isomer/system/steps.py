@@ -29,13 +29,15 @@ class JobStep(NamedTuple):
 
 
 DOWNLOADING = JobStep(0, "downloading a network", "megabyte", 0.1)
-TRACING = JobStep(1, "tracing an object back", "", 0.2)
+FOLLOWING = JobStep(1, "following what is to be hidden", "", 0.2)
 CORRECTING = JobStep(2, "tracking the chosen object", "", 0.2)
 SEARCHING = JobStep(3, "searching for objects", "frame", 0.05)
-SEGMENTING = JobStep(4, "segmenting", "frame", 0.2)
-REFINING = JobStep(5, "drawing edges", "frame", 0.03)
-WRITING = JobStep(6, "writing", "frame", 0.04)
-FITTING = JobStep(7, "fitting the sticker", "", 0.05)
+CUTTING = JobStep(4, "finding the cuts", "frame", 0.005)
+FINDING = JobStep(5, "finding the subject", "step", 0.3)
+SEGMENTING = JobStep(6, "segmenting", "frame", 0.2)
+REFINING = JobStep(7, "drawing edges", "frame", 0.03)
+WRITING = JobStep(8, "writing", "frame", 0.04)
+FITTING = JobStep(9, "fitting the sticker", "", 0.05)
 
 
 class Status(NamedTuple):
@@ -121,9 +123,6 @@ class JobProgress:
                 return Status("setting up the networks for the first run" if _set_ups else name, fraction)
             step = min(unfinished)
             work = unfinished[step]
-            if step is SEGMENTING and not work.done:  # the first frame waits for the votes of two seconds of video
-                self._timed = None
-                return Status("finding the subject", fraction)
             if not step.unit or not (speeds := self._measure_speeds(step, work.done)):
                 return Status(step.name, fraction, step.unit, work.done, work.total)
             rest = sum(other.rest for other in unfinished.values())

@@ -1,45 +1,93 @@
-"""The anchors of a shot agree on its objects: SAM 2 draws each one from the others, so no single vote decides."""
+"""Some anchors agree on their objects: SAM 2 draws each one from the others, so no single vote decides."""
 
 from collections.abc import Sequence
 from dataclasses import replace
 
-from isomer.masks import iou
+import numpy as np
+
+from isomer.flow.warp import resize_map
+from isomer.masks import Probability, iou, to_logits
+from isomer.objects.main_object import keep_main_object
+from isomer.objects.rules import RULES
+from isomer.tracking.close_up import place_window
 from isomer.tracking.disputes import apply_verdicts, judge_disputes
 from isomer.tracking.references import Finder, Reference
 from isomer.tracking.rules import Rules
+from isomer.tracking.tracks import RunPass
 
 
-def agree(finder: Finder, votes: Sequence[Reference], rules: Rules) -> list[Reference]:
-    """Return the objects in the anchors of a shot, given the votes of these anchors in order."""
-    drawn = _draw_from_others(finder, votes, rules)
+def read_vote(position: int, probability: Probability | None, shape: tuple[int, int], rules: Rules) -> Reference:
+    """Return the main objects in a map of the main network; no object if there is no map."""
+    main = np.zeros(shape, np.float32) if probability is None else resize_map(keep_main_object(probability), *shape)
+    return Reference(position, place_window(main > rules.possible), to_logits(main))
 
-    # SAM 2 copies a mistake that neighboring votes share. So what comes and goes is judged once, for the whole shot.
-    verdicts = judge_disputes(finder, votes, drawn, rules)
-    drawn = _rate(apply_verdicts(drawn, verdicts), votes)
+
+def agree(
+    finder: Finder, votes: Sequence[Reference], known: Sequence[Reference], rules: Rules, run: RunPass
+) -> list[Reference]:
+    """Return the mask of all main objects in some anchors.
+
+    Args:
+        finder: Runs SAM 2.
+        votes: The votes of the anchors, in order.
+        known: Masks of other anchors of the shot that have agreed already, the nearest first. They do not change.
+        rules: The tuned numbers.
+        run: Runs a pass over the anchors.
+    """
+
+    def conclude(drawn: Sequence[Reference]) -> list[Reference]:
+        return [_rate(mask, vote, rules) for mask, vote in zip(apply_verdicts(drawn, verdicts), votes, strict=True)]
+
+    drawn = draw_from_others(finder, votes, known, rules, run)
+
+    # SAM 2 copies a mistake that neighboring votes share. So what comes and goes is judged once, for all anchors.
+    verdicts = judge_disputes(finder, votes, drawn, known, rules, run)
+    agreed = conclude(drawn)
 
     # Its own masks are better references than the votes, above all where both agree.
-    for _ in range(rules.rounds - 1):
-        drawn = _draw_from_others(finder, drawn, rules)
-        drawn = _rate(apply_verdicts(drawn, verdicts), votes)
-    return drawn
+    for _ in range(min(rules.rounds, len(votes)) - 1):
+        agreed = conclude(draw_from_others(finder, agreed, known, rules, run))
+    return agreed
 
 
-def _draw_from_others(finder: Finder, anchors: Sequence[Reference], rules: Rules) -> list[Reference]:
-    """Return each anchor as SAM 2 draws it from the nearest and most trusted other ones."""
-    drawn = []
-    for index, anchor in enumerate(anchors):
-        references = _rank_others(anchors, index, rules) or [anchor]  # a shot may have a single frame
-        drawn.append(finder.find(anchor, references, rules.references))
-    return drawn
+def draw_from_others(
+    finder: Finder, anchors: Sequence[Reference], known: Sequence[Reference], rules: Rules, run: RunPass
+) -> list[Reference]:
+    """Return each anchor as SAM 2 draws it from the other ones; see `agree`."""
+
+    def draw(index: int) -> Reference:
+        place = finder.create_empty(anchors[index].position, anchors[index].window)  # its own mask has no say
+        return finder.find(place, _choose_references(anchors, index, known, rules), rules.references)
+
+    run(finder.recall, [anchor for anchor in anchors if anchor.is_visible])
+    return run(draw, range(len(anchors)))
 
 
-def _rank_others(anchors: Sequence[Reference], index: int, rules: Rules) -> list[Reference]:
-    """Return the anchors but one, the best reference for that one first."""
+def sharpen(finder: Finder, agreed: Sequence[Reference], rules: Rules, run: RunPass) -> list[Reference]:
+    """Return agreed masks as a finder with more pixels draws them. One that would change much stays as it is."""
+
+    def draw(index: int) -> Reference:
+        own = agreed[index]
+        if not own.is_visible:
+            return own
+        found = finder.find(own, [own, *_choose_references(agreed, index, (), rules)], rules.references)
+        return found if iou(found.mask, own.mask) > RULES.same_mask else own
+
+    return run(draw, range(len(agreed)))
+
+
+def _choose_references(
+    anchors: Sequence[Reference], index: int, known: Sequence[Reference], rules: Rules
+) -> list[Reference]:
+    """Return the references for one anchor, the best first: the nearest and most trusted others, and the known ones."""
     others = [other for other in range(len(anchors)) if other != index]
     others.sort(key=lambda other: rules.distance_cost * abs(other - index) - anchors[other].trust)
-    return [anchors[other] for other in others]
+    half = rules.references // 2
+    references = [*known[:half], *(anchors[other] for other in others), *known[half:]]
+    return references or [anchors[index]]  # a shot may have a single frame
 
 
-def _rate(anchors: Sequence[Reference], votes: Sequence[Reference]) -> list[Reference]:
-    """Return anchors whose trust is their overlap with their votes."""
-    return [replace(anchor, trust=iou(anchor.mask, vote.mask)) for anchor, vote in zip(anchors, votes, strict=True)]
+def _rate(drawn: Reference, vote: Reference, rules: Rules) -> Reference:
+    """Return a mask whose trust is its overlap with its vote."""
+    logits = np.maximum(drawn.logits, vote.logits) if rules.keeps_doubtful else drawn.logits
+    return replace(drawn, logits=logits, trust=iou(drawn.mask, vote.mask))

@@ -1,18 +1,22 @@
 """Things on which the votes and SAM 2 disagree, such as a guest or a parked car. Each is taken or left as a whole."""
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
+from functools import partial
+from itertools import chain, pairwise
 from statistics import fmean, median
 from typing import NamedTuple
 
 import numpy as np
 
 from isomer.flow.own_motion import measure_motion_against_surroundings
-from isomer.masks import Logits, Mask, label_mask, to_probability
-from isomer.objects.geometry import coverage, draw_box, subtract
-from isomer.objects.tracking.close_up import CERTAIN, WHOLE_FRAME, place_window
+from isomer.masks import Logits, Mask, to_probability
+from isomer.objects.geometry import coverage, draw_box, split_regions, subtract
+from isomer.tracking.close_up import CERTAIN, WHOLE_FRAME, place_window
 from isomer.tracking.references import Finder, Reference
 from isomer.tracking.rules import Rules
+from isomer.tracking.scenery import is_scenery
+from isomer.tracking.tracks import RunPass
 
 _STEP = 2  # frames over which motion is measured
 _FLOW_NOISE = 0.001  # motion, as a fraction of the diagonal, that the flow shows for a thing at rest
@@ -26,24 +30,41 @@ class Verdict(NamedTuple):
     sightings: Mapping[int, Logits]
 
 
-class _Anchor(NamedTuple):
-    """The two opinions about one frame."""
+class _Opinions(NamedTuple):
+    """The two opinions about one anchor."""
 
     vote: Reference
     drawn: Reference
 
 
 def judge_disputes(
-    finder: Finder, votes: Sequence[Reference], drawn: Sequence[Reference], rules: Rules
+    finder: Finder,
+    votes: Sequence[Reference],
+    drawn: Sequence[Reference],
+    known: Sequence[Reference],
+    rules: Rules,
+    run: RunPass,
 ) -> list[Verdict]:
-    """Return a verdict on each thing that an anchor's vote has and its drawn mask lacks, or the other way round."""
-    anchors = {vote.position: _Anchor(vote, other) for vote, other in zip(votes, drawn, strict=True)}
-    regions = sorted(_find_disputed_regions(anchors, rules), key=lambda region: -np.count_nonzero(region.mask))
+    """Return a verdict on each thing that an anchor's vote has and its drawn mask lacks, or the other way round.
+
+    For the arguments, see `isomer.tracking.agreement.agree`.
+    """
+    anchors = {vote.position: _Opinions(vote, other) for vote, other in zip(votes, drawn, strict=True)}
+    usual_area = measure_usual_area([*votes, *known])
+    disputed = _find_disputed_regions(anchors, rules.min_area * usual_area, rules)
+    disputed = chain(disputed, _find_successors(finder, drawn))
+    regions = sorted(disputed, key=lambda region: -np.count_nonzero(region.mask))
     verdicts: list[Verdict] = []
     while regions and len(verdicts) < rules.max_disputes:
-        sightings = _search_anchors(finder, regions.pop(0), anchors)
+        search = partial(_search_anchor, finder, regions.pop(0))
+        sightings = {found.position: found.logits for found in run(search, drawn) if found}
         regions = [region for region in regions if not _is_sighted(region, sightings, rules)]
-        verdicts.append(Verdict(_is_taken(finder, sightings, anchors, rules), sightings))
+        is_taken = (
+            rules.keeps_doubtful
+            or _is_taken_at_rest(sightings, anchors, ((end, search(end)) for end in known[:2]), rules)
+            or _measure_moving_area(finder, sightings, anchors) > rules.moving_area * usual_area
+        )
+        verdicts.append(Verdict(is_taken, sightings))
     return verdicts
 
 
@@ -55,6 +76,11 @@ def apply_verdicts(anchors: Sequence[Reference], verdicts: Sequence[Verdict]) ->
         for position, thing in verdict.sightings.items():
             changed[position] = change(changed[position], thing)
     return list(changed.values())
+
+
+def measure_usual_area(references: Sequence[Reference]) -> float:
+    """Return the median area in pixels of those masks that are not empty, or 0."""
+    return median([int(np.count_nonzero(item.mask)) for item in references if item.is_visible] or [0])
 
 
 def _take(anchor: Reference, thing: Logits) -> Reference:
@@ -73,38 +99,42 @@ def _leave(anchor: Reference, thing: Logits) -> Reference:
     return replace(anchor, logits=np.where(is_removed, -CERTAIN, anchor.logits))
 
 
-def _find_disputed_regions(anchors: Mapping[int, _Anchor], rules: Rules) -> Iterator[Reference]:
+def _find_disputed_regions(anchors: Mapping[int, _Opinions], min_area: float, rules: Rules) -> Iterator[Reference]:
     """Yield the separate regions that only one of the two opinions about an anchor has, or only some anchors."""
-    areas = [int(np.count_nonzero(anchor.vote.mask)) for anchor in anchors.values() if anchor.vote.mask.any()]
-    min_area = rules.min_area * median(areas or [0])
-    drawn_regions = [_split(anchor.drawn.mask, min_area) for anchor in anchors.values()]
+    drawn_regions = [split_regions(anchor.drawn.mask, min_area) for anchor in anchors.values()]
     fewest = min((len(regions) for regions in drawn_regions if regions), default=0)
 
     for (vote, drawn), regions in zip(anchors.values(), drawn_regions, strict=True):
-        only_voted = [mask for mask in _split(vote.mask, min_area) if coverage(drawn.mask, mask) < rules.min_overlap]
+        voted_regions = split_regions(vote.mask, min_area)
+        only_voted = [mask for mask in voted_regions if coverage(drawn.mask, mask) < rules.min_overlap]
         only_drawn = [mask for mask in regions[:fewest] if coverage(vote.mask, mask) < rules.min_overlap]
         for mask in *only_voted, *only_drawn, *regions[fewest:]:
             yield Reference.from_mask(drawn.position, drawn.window, mask)
 
 
-def _split(mask: Mask, min_area: float) -> list[Mask]:
-    """Return the connected regions of a mask that have more than an area in pixels, the largest first."""
-    _, labels = label_mask(mask)
-    areas = np.bincount(labels[mask])
-    return [labels == label for label in np.argsort(-areas, kind="stable") if areas[label] > min_area]
+def _find_successors(finder: Finder, drawn: Sequence[Reference]) -> Iterator[Reference]:
+    """Yield the masks that are scenery in the next anchor. Once an object has left, the votes take a parked car."""
+    visible = [anchor for anchor in drawn if anchor.is_visible]
+    for one, other in chain(pairwise(visible), pairwise(reversed(visible))):
+        if not (one.mask & other.mask).any() and is_scenery(finder.frames, other, [one]):
+            yield other
 
 
-def _search_anchors(finder: Finder, region: Reference, anchors: Mapping[int, _Anchor]) -> dict[int, Logits]:
-    """Return the logits of a region's thing in the anchors in which SAM 2 finds it."""
-    sightings = {}
-    for position, anchor in anchors.items():
-        anywhere = Reference.from_mask(position, WHOLE_FRAME, np.zeros(finder.shape, bool))
-        found = finder.find(region if position == region.position else anywhere, [region], 1)
-        # Where the thing is absent, SAM 2 may take the main object for it, which a verdict must never erase.
-        is_main_object = coverage(found.mask, anchor.drawn.mask) > 0.5
-        if found.mask.any() and not is_main_object:
-            sightings[position] = found.logits
-    return sightings
+def _search_anchor(finder: Finder, region: Reference, anchor: Reference) -> Reference | None:
+    """Return the thing of a region in an anchor, if it is there."""
+    if anchor.position == region.position:
+        found = finder.find(region, [region], 1)
+        return found if found.is_visible else None
+    found = finder.find(finder.create_empty(anchor.position, WHOLE_FRAME), [region], 1)
+    if not found.is_visible:
+        return None
+
+    # Where the thing is absent, SAM 2 may take another object for it. That one does not lead back to the thing.
+    if coverage(anchor.mask, found.mask) > 0.5:
+        back = finder.find(finder.create_empty(region.position, WHOLE_FRAME), [found], 1)
+        if coverage(region.mask, back.mask) <= 0.5:
+            return None
+    return found
 
 
 def _is_sighted(region: Reference, sightings: Mapping[int, Logits], rules: Rules) -> bool:
@@ -112,33 +142,42 @@ def _is_sighted(region: Reference, sightings: Mapping[int, Logits], rules: Rules
     return logits is not None and coverage(logits > 0, region.mask) > rules.min_overlap
 
 
-def _is_taken(finder: Finder, sightings: Mapping[int, Logits], anchors: Mapping[int, _Anchor], rules: Rules) -> bool:
-    """Whether enough anchors show a thing. Fewer do if it moves by itself, as neither scenery nor furniture does."""
-    masks = {position: logits > 0 for position, logits in sightings.items()}
-    supports = {position: _measure_support(mask, anchors[position]) for position, mask in masks.items()}
-    support = sum(supports.values()) / (len(supports) + 1)  # as if one more anchor denied it, so one alone is weak
-    if support > rules.support_at_rest:
-        return True
-    if support <= rules.support_in_motion:
-        return False
+def _is_taken_at_rest(
+    sightings: Mapping[int, Logits],
+    anchors: Mapping[int, _Opinions],
+    in_known: Iterable[tuple[Reference, Reference | None]],
+    rules: Rules,
+) -> bool:
+    """Whether a thing is taken even if it does not move, given also each known anchor with the thing in it."""
+    for anchor, found in in_known:
+        if found:  # it has been judged for the whole shot
+            return coverage(anchor.mask, found.mask) > 0.5
 
-    # Only the anchors that show it count, because in the others SAM 2 may have found something else.
-    shown = [position for position in masks if supports[position] > rules.min_overlap]
-    moves = [_moves_by_itself(finder, masks[position], anchors[position].vote) for position in shown]
-    return 2 * sum(moves) > len(moves)
+    total, others = 0.0, {position: drawn.mask for position, (_, drawn) in anchors.items()}
+    for position, logits in sightings.items():
+        (vote, drawn), mask = anchors[position], logits > 0
+        total += fmean([to_probability(vote.logits[mask]).mean(), coverage(drawn.mask, mask)])
+        others[position] = subtract(drawn.mask, mask)
+    support = total / (len(sightings) + 1)  # as if one more anchor denied it, so that one alone is weak
+    is_only_object = len(sightings) > 1 and not any(mask.any() for mask in others.values())
+    return support > rules.support_at_rest or is_only_object
 
 
-def _measure_support(mask: Mask, anchor: _Anchor) -> float:
-    """Return how much of a mask the two opinions about its anchor show, from 0 to 1."""
-    voted = float(to_probability(anchor.vote.logits[mask]).mean())
-    return fmean([voted, coverage(anchor.drawn.mask, mask)])
+def _measure_moving_area(finder: Finder, sightings: Mapping[int, Logits], anchors: Mapping[int, _Opinions]) -> int:
+    """Return the pixels of a thing that the votes show while it moves by itself, as scenery never does."""
+    total = 0
+    for position, logits in sightings.items():
+        vote, mask = anchors[position].vote, logits > 0
+        if coverage(vote.mask, mask) > 0.5 and moves_by_itself(finder, mask, vote):
+            total += int(np.count_nonzero(vote.mask & mask))
+    return total
 
 
-def _moves_by_itself(finder: Finder, mask: Mask, vote: Reference) -> bool:
+def moves_by_itself(finder: Finder, mask: Mask, vote: Reference) -> bool:
     """Whether a mask in the frame of a vote moves against the background around it."""
     position = vote.position
-    other = position + _STEP if position + _STEP in finder.frames else max(position - _STEP, 0)
-    if other == position:
+    others = [position + step for step in (_STEP, -_STEP, 1, -1) if position + step in finder.frames]
+    if not (others and mask.any()):
         return False
-    own, surroundings = measure_motion_against_surroundings(finder.frames.link(position, other), mask, vote.mask)
+    own, surroundings = measure_motion_against_surroundings(finder.frames.link(position, others[0]), mask, vote.mask)
     return own > max(_FLOW_NOISE, _PARALLAX * surroundings)

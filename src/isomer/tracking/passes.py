@@ -1,81 +1,143 @@
-"""The tracker's loop over one shot. Within a pass, no anchor and no interval waits for another one."""
+"""The tracker's loop over one shot. Within a pass no anchor waits for another one, and no interval does."""
 
-import math
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from dataclasses import dataclass
 from itertools import pairwise
+from typing import NamedTuple
 
-import numpy as np
-
-from isomer.flow.cuts import is_blank
-from isomer.flow.warp import carry_map, resize_map
-from isomer.masks import Probability, to_logits, to_probability
-from isomer.objects.main_object import keep_main_object
-from isomer.objects.tracking.close_up import place_window
-from isomer.objects.tracking.gaps import divide, measure_gap
-from isomer.tracking.agreement import agree
+from isomer.flow.warp import resize_map
+from isomer.masks import Probability
+from isomer.objects.cropping import locate_in_part
+from isomer.objects.identities import Identities
+from isomer.tracking.agreement import agree, read_vote, sharpen
+from isomer.tracking.anchors import spread_anchors, spread_between
+from isomer.tracking.held_things import find_held_things
+from isomer.tracking.ids import give_ids
+from isomer.tracking.outlines import outline_point
+from isomer.tracking.prompts import Search
 from isomer.tracking.references import Finder, Reference
 from isomer.tracking.rules import Rules
-
-type Propose = Callable[[int], Probability]
-"""Returns the main network's map of the frame at a position, float32 of any size."""
-
-
-def track_shot(finder: Finder, length: int, propose: Propose, rules: Rules = Rules()) -> Iterator[Reference]:
-    """Yield the key frames of a shot of `length` frames in order. The first and the last frame are among them."""
-    positions = spread_anchors(length, rules)
-    votes = [read_vote(finder, position, propose, rules) for position in positions]
-    anchors = agree(finder, votes, rules)
-
-    most_trusted = sorted(anchors, key=lambda anchor: -anchor.trust)[: rules.references - 2]
-    yield anchors[0]
-    for first, last in pairwise(anchors):
-        yield from _add_key_frames(finder, first, last, most_trusted, rules)
-        yield last
+from isomer.tracking.single_objects import SingleObjects
+from isomer.tracking.tracks import Anchor, Interval, RunPass, run_in_turn
 
 
-def spread_anchors(length: int, rules: Rules) -> list[int]:
-    """Return the evenly spread positions of the frames that vote in a shot of `length` frames."""
-    last = length - 1
-    count = min(rules.anchors, 2 + last // rules.min_spacing)
-    count = max(count, 1 + math.ceil(last / rules.max_spacing))
-    return sorted({round(position) for position in np.linspace(0, last, count).tolist()})
+class Vote(NamedTuple):
+    """The main network's map of a frame, of any size, and what adds the bystanders, of which it has only traces."""
+
+    probability: Probability
+    add_bystanders: Callable[[Probability], Probability]
 
 
-def read_vote(finder: Finder, position: int, propose: Propose, rules: Rules) -> Reference:
-    """Return the main network's opinion about a frame."""
-    if is_blank(finder.frames.frame(position).decoded):  # the network takes most of such a frame for an object
-        probability = np.zeros(finder.shape, np.float32)
-    else:
-        probability = resize_map(keep_main_object(propose(position)), *finder.shape)
-    return Reference(position, place_window(probability > rules.possible), to_logits(probability))
+type PrepareVote = Callable[[int], Callable[[], Vote]]
+"""Reads the frame at a position, and returns what runs the main network on it, which any thread may call."""
 
 
-def _add_key_frames(
-    finder: Finder, first: Reference, last: Reference, most_trusted: Sequence[Reference], rules: Rules
-) -> list[Reference]:
-    """Return the key frames between two anchors that filling needs, because the flow alone would lose the objects."""
-    keys = {first.position: first, last.position: last}
+@dataclass
+class ShotTracker:
+    """Finds the objects of one shot. What it yields depends only on the frames, so a run can begin anywhere.
 
-    def measure(start: int, end: int) -> float:
-        maps = to_probability(keys[start].logits), to_probability(keys[end].logits)
-        return measure_gap(finder.frames, start, end, *maps) / rules.max_gap
+    Attributes:
+        finder: Runs SAM 2 on the frames.
+        drawing_finder: The same, or one that reads more pixels of them.
+        prepare_vote: Runs the main network on them.
+        rules: The tuned numbers.
+        search: The prompts of this shot.
+        identities: Gives the objects their IDs; None for neither IDs nor bystanders.
+        run: Runs a pass over some anchors.
+    """
 
-    def add(start: int, middle: int, end: int) -> None:
-        keys[middle] = _draw_between(finder, middle, keys[start], keys[end], most_trusted, rules)
+    finder: Finder
+    drawing_finder: Finder
+    prepare_vote: PrepareVote
+    rules: Rules = Rules()
+    search: Search = Search()
+    identities: Identities | None = None
+    run: RunPass = run_in_turn
 
-    def has_time(_gap: float) -> bool:
-        return len(keys) - 2 < rules.max_added
+    def track(self, positions: range, start: int = 0, before: Interval | None = None) -> Iterator[Interval]:
+        """Yield the intervals between the anchors of some frames, in order, and then the last frame.
 
-    positions = divide(first.position, last.position, measure, add, has_time)
-    return [keys[position] for position in positions[1:-1]]
+        Args:
+            positions: The frames of the shot or, if it cannot be read ahead, those that have arrived.
+            start: Position of the first frame that is needed.
+            before: What it has yielded last for the earlier frames of the shot; that ends in the first of these.
+        """
+        if before is None:
+            anchors = self._decide(spread_anchors(positions, self.rules))
+        else:
+            further = spread_between(positions[0], positions[-1], self.rules.max_spacing // 2, self.rules)
+            anchors = [before.last, *self._decide([*further, positions[-1]], [before.last], before.trusted)]
+        trusted = self._select_trusted(anchors, before.trusted if before else ())
+        yield from self._fill_in(anchors, trusted, start)
+        yield Interval(anchors[-1], anchors[-1], trusted)
 
+    def _decide(
+        self, positions: Sequence[int], ends: Sequence[Anchor] = (), trusted: Sequence[Reference] = ()
+    ) -> list[Anchor]:
+        """Return some new anchors with their objects, given the known anchors at their ends and trusted masks."""
+        # The main network votes, and the votes agree on one mask of all main objects.
+        votes = self._collect_votes(positions if self.search.has_votes else ())
+        masks = [
+            read_vote(n, votes[n].probability if votes else None, self.finder.shape, self.rules) for n in positions
+        ]
+        agreed = agree(self.finder, masks, [*(end.agreed for end in ends), *trusted], self.rules, self.run)
+        if self.drawing_finder is not self.finder:
+            agreed = sharpen(self.drawing_finder, agreed, self.rules, self.run)
 
-def _draw_between(
-    finder: Finder, position: int, before: Reference, after: Reference, most_trusted: Sequence[Reference], rules: Rules
-) -> Reference:
-    """Return a frame as SAM 2 draws it from the key frames on both sides, and from the best anchors of the shot."""
-    expected = np.zeros(finder.shape, bool)
-    for key in before, after:
-        expected |= carry_map(key.logits, finder.frames.link(position, key.position).flow) > 0
-    guess = Reference.from_mask(position, place_window(expected | before.mask | after.mask), expected)
-    return finder.find(guess, [before, after, *most_trusted], rules.references)
+        # What the objects hold is drawn on its own, and so is what a prompt shows.
+        objects = SingleObjects(self.drawing_finder, agreed, ends, self.rules)
+        objects.follow_known(self.run)
+        if not objects.has_held_things:
+            objects.add_held_things(find_held_things(self.drawing_finder, masks, agreed, self.rules, self.run))
+        if self.search.point and not ends:
+            objects.add_prompt(self._read_point())
+        objects.add_detected(self.search.choices)
+
+        # IDs divide the mask, and never change it.
+        if self.identities:
+            objects.divide_agreed()
+            objects.add_bystanders({n: self._resize(add(values)) > 0.5 for n, (values, add) in votes.items()})
+            objects.name_others(self.search.choices)
+        anchors = objects.list_anchors()
+        if self.identities:
+            give_ids(self.identities, self.finder.frames, anchors)
+        return anchors
+
+    def _fill_in(self, anchors: Sequence[Anchor], trusted: Sequence[Reference], start: int) -> Iterator[Interval]:
+        """Yield the intervals between some anchors. A long one gets anchors of its own, which decide the same way."""
+        for first, last in pairwise(anchors):
+            if last.position <= start:
+                continue
+            if further := self._place_anchors(first, last):
+                inner = self._decide(further, [first, last], trusted)
+                yield from self._fill_in([first, *inner, last], self._select_trusted(inner, trusted), start)
+            else:
+                yield Interval(first, last, trusted)
+
+    def _place_anchors(self, first: Anchor, last: Anchor) -> list[int]:
+        """Return the positions of further anchors between two. Each frame with a box of the detector becomes one."""
+        rules, between = self.rules, range(first.position + 1, last.position)
+        is_searching = self.search.has_votes and first.is_empty and last.is_empty
+        spacing = rules.search_spacing if is_searching else rules.max_spacing
+        sighted = {seen.position for choice in self.search.choices for seen in choice.obj.sightings}
+        if self.search.point:
+            sighted.add(self.search.point.position)
+        needed = sorted(position for position in sighted if position in between)
+        return spread_between(first.position, last.position, spacing, rules) or needed
+
+    def _select_trusted(self, anchors: Iterable[Anchor], earlier: Sequence[Reference]) -> list[Reference]:
+        """Return the masks that help to draw every frame, beside the two around it."""
+        masks = [*earlier, *(anchor.agreed for anchor in anchors if anchor.agreed.is_visible)]
+        return sorted(dict.fromkeys(masks), key=lambda mask: -mask.trust)[: self.rules.references - 2]
+
+    def _collect_votes(self, positions: Sequence[int]) -> dict[int, Vote]:
+        return dict(zip(positions, self.run(lambda vote: vote(), map(self.prepare_vote, positions)), strict=True))
+
+    def _read_point(self) -> Reference:
+        assert self.search.point
+        point, position = self.search.point
+        shown = self._resize(self.prepare_vote(position)().probability) > 0.5
+        return outline_point(self.finder, position, locate_in_part(point, self.finder.frames.frame(position)), shown)
+
+    def _resize(self, probability: Probability) -> Probability:
+        return resize_map(probability, *self.finder.shape)

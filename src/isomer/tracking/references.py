@@ -1,32 +1,36 @@
-"""References, which show the objects in one frame, and the one way to find the objects in another frame from them."""
+"""References, which show an object in one frame, and the one way to find it in another frame from them."""
 
 from collections.abc import Sequence
+from copy import copy
 from dataclasses import dataclass, replace
-from functools import lru_cache
+from functools import cached_property
 from itertools import cycle, islice
 from typing import Self
+from weakref import WeakKeyDictionary
 
 import numpy as np
 
+from isomer.flow.cuts import is_blank
 from isomer.flow.frame_window import FrameWindow
 from isomer.masks import Logits, Mask
 from isomer.objects.geometry import Box
-from isomer.objects.tracking.close_up import CERTAIN, CloseUp, Sought, place_window
-from isomer.runtime.networks.sam2 import Memory, Sam2
+from isomer.runtime.networks.sam2 import SIDE, Memory, Sam2
+from isomer.system.once import Once, RecentValues
 from isomer.system.prefetch import check_stop
+from isomer.tracking.close_up import CERTAIN, CloseUp, Sought, place_window
 
-_KEPT_FRAMES = 32  # frames whose features are kept, 3 MB each; those of a longer shot are computed again
+_KEPT_PIXELS = 48 * SIDE**2  # of the close-ups whose features are kept, 150 MB; others are computed again
 _MAX_CLOSE_UPS = 3  # that one search reads, each wider than the last
 
 
 @dataclass(frozen=True, eq=False)
 class Reference:
-    """The objects in one frame, as a vote or SAM 2 shows them. It is plain data, without pixels.
+    """An object in one frame, as a vote, a prompt or SAM 2 shows it. It is plain data, without pixels.
 
     Attributes:
-        position: Position of the frame in its shot.
+        position: Position of the frame.
         window: Part of the frame that SAM 2 reads.
-        logits: Logits of the objects in the whole frame, float32 [h, w].
+        logits: Logits of the object in the whole frame, float32 [h, w].
         trust: How well SAM 2 and the vote agree in this frame, from 0 to 1.
     """
 
@@ -37,8 +41,13 @@ class Reference:
 
     @property
     def mask(self) -> Mask:
-        """Pixels of the objects."""
+        """Pixels of the object."""
         return self.logits > 0
+
+    @cached_property
+    def is_visible(self) -> bool:
+        """Whether the frame shows the object."""
+        return bool(self.logits.max() > 0)
 
     @classmethod
     def from_mask(cls, position: int, window: Box, mask: Mask) -> Self:
@@ -47,34 +56,46 @@ class Reference:
 
 
 class Finder:
-    """Runs SAM 2 on the frames of one shot. It keeps only what it can compute again.
+    """Runs SAM 2 on the frames of one shot, from any thread. It keeps only what it can compute again.
+
+    Args:
+        frames: The frames.
+        sam: The network.
+        side: Side in pixels of the close-ups that it reads.
+        position: Position of any frame, for its size.
 
     Attributes:
-        frames: The frames.
         shape: Height and width of all logits.
     """
 
-    def __init__(self, frames: FrameWindow, sam: Sam2) -> None:
-        self.frames, self.shape, self._sam = frames, frames.map_shape(0), sam
-        self.read_close_up = lru_cache(_KEPT_FRAMES)(self._read_close_up)
-        self._recall = lru_cache(_KEPT_FRAMES)(self._memorize)
+    def __init__(self, frames: FrameWindow, sam: Sam2, side: int = SIDE, position: int = 0) -> None:
+        self.frames, self.sam, self.side = frames, sam, side
+        self.shape = frames.map_shape(position)
+        self._close_ups = RecentValues[CloseUp](max(_KEPT_PIXELS // side**2, 1))
+        self._memories = WeakKeyDictionary[Reference, Once[Memory]]()
+
+    def move_to(self, frames: FrameWindow) -> Self:
+        """Return a finder for later frames of the same shot, with all that this one has computed."""
+        other = copy(self)
+        other.frames = frames
+        return other
 
     def find(self, guess: Reference, references: Sequence[Reference], count: int) -> Reference:
         """Return a frame with what some references have in common.
 
         Args:
             guess: The frame, with the part that SAM 2 reads first. Its mask selects one of SAM 2's three answers.
-            references: Frames that show the objects, the best first. Those with an empty mask are left out.
+            references: Frames that show the object, the best first. Those with an empty mask are left out.
             count: Number of references that SAM 2 gets. Fewer are repeated, as each number compiles a network.
         """
         check_stop()
-        found = replace(guess, logits=np.full(self.shape, -CERTAIN, np.float32))
-        usable = (reference for reference in references if reference.mask.any())
-        memories = [self._recall(reference) for reference in islice(cycle(usable), count)]
-        if not memories:
+        found = self.create_empty(guess.position, guess.window)
+        usable = (reference for reference in references if reference.is_visible)
+        memories = [self.recall(reference) for reference in islice(cycle(usable), count)]
+        if not memories or is_blank(self.frames.frame(guess.position).decoded):
             return found
 
-        # A poor guess must not cut the objects off, so the part grows while they reach its border.
+        # A poor guess must not cut the object off, so the part grows while the object reaches its border.
         window = guess.window
         for _ in range(_MAX_CLOSE_UPS):
             close_up = self.read_close_up(guess.position, window)
@@ -87,9 +108,23 @@ class Finder:
             window = place_window(found.mask | guess.mask)
         return found
 
-    def _read_close_up(self, position: int, window: Box) -> CloseUp:
-        return CloseUp(self._sam, self.frames.image(position), window, self.shape)
+    def create_empty(self, position: int, window: Box) -> Reference:
+        """Return a frame that does not show the object."""
+        return Reference(position, window, np.broadcast_to(-CERTAIN, self.shape))
 
-    def _memorize(self, reference: Reference) -> Memory:
-        close_up = self.read_close_up(reference.position, reference.window)
-        return close_up.memorize(np.where(reference.mask, CERTAIN, -CERTAIN))
+    def read_close_up(self, position: int, window: Box) -> CloseUp:
+        """Return a part of a frame with its features."""
+
+        def encode() -> CloseUp:
+            return CloseUp(self.sam, self.frames.image(position), window, self.shape, self.side)
+
+        return self._close_ups.get((position, window), encode)
+
+    def recall(self, reference: Reference) -> Memory:
+        """Return SAM 2's memory of a reference, which is kept for as long as that is."""
+
+        def memorize() -> Memory:
+            close_up = self.read_close_up(reference.position, reference.window)
+            return close_up.memorize(np.where(reference.mask, CERTAIN, -CERTAIN))
+
+        return self._memories.setdefault(reference, Once()).get(memorize)

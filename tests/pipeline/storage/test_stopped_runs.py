@@ -1,11 +1,14 @@
 """A run that was stopped goes on, and gives the masks and IDs of one that never was."""
 
+import io
 import itertools
+import json
 import logging
 import os
 import re
 import subprocess
 import sys
+import zipfile
 from pathlib import Path
 
 import cv2
@@ -21,12 +24,12 @@ from isomer.cli.main import main
 from isomer.media.reading.sampling import SampledFrames
 from isomer.objects.detection.choice import Choice, Role
 from isomer.objects.detection.detected_objects import DetectedObject, Sighting
-from isomer.objects.tracking.named import ChosenPoint
 from isomer.options import VideoOptions
 from isomer.pipeline.outputs import feed_frames
 from isomer.pipeline.storage.store import Store
 from isomer.runtime.networks.detector import Detection
 from isomer.storage import Results
+from isomer.tracking.prompts import ChosenPoint
 
 LENGTH, CUT = 216, 170
 COMMAND = ["clip", "--tracking", "448", "--detail", "0", "--edges", "map", "--format", "probabilities"]
@@ -48,7 +51,7 @@ def replace_networks():
 
 @pytest.fixture(autouse=True)
 def clip(monkeypatch, tmp_path):
-    """Work beside a video with an object that is found late, frames that repeat, and a cut after black frames."""
+    """Work beside a video with an object that only late votes show, repeated frames, and a cut after black ones."""
     monkeypatch.delenv("ISOMER_REUSE")
     monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path / "cache"))
     monkeypatch.setenv("TMPDIR", str(tmp_path))
@@ -71,13 +74,11 @@ def read_maps(folder):
 
 
 @pytest.mark.heavy
-def test_runs_that_are_killed_at_random_moments_go_on_to_the_same_masks(caplog, tmp_path):
-    with caplog.at_level(logging.INFO, "isomer"):
-        assert main([*COMMAND, "-o", "expected", "--no-reuse"]) == 0
-    assert "found late" in caplog.text
+def test_runs_that_are_killed_at_random_moments_go_on_to_the_same_masks(tmp_path):
+    assert main([*COMMAND, "-o", "expected", "--no-reuse"]) == 0
     rng, starts = np.random.default_rng(0), []
     environment = os.environ | {"PYTHONPATH": os.pathsep.join(sys.path)}
-    for moment in 2 * rng.integers(105, 190), 2 * rng.integers(205, 260), None:  # two files are renamed for each frame
+    for moment in 2 * rng.integers(105, 140), 2 * rng.integers(150, 190), None:  # two files are renamed for each frame
         command = [sys.executable, __file__, str(moment or -1), *COMMAND, "-o", "out"]
         run = subprocess.run(command, env=environment, capture_output=True, text=True, check=False)
         assert run.returncode == (9 if moment else 0), run.stderr
@@ -145,12 +146,15 @@ def test_chosen_objects_stay_chosen(source, caplog):
 
 @pytest.mark.heavy
 def test_a_stopped_run_leaves_no_picture_and_reads_its_first_frame_again(tmp_path, caplog):
-    for file in sorted(Path("clip").iterdir())[CUT - 2 :]:  # one shot, so the tracker still compares with frame 0
+    for file in sorted(Path("clip").iterdir())[CUT - 2 :]:  # one shot, so the tracker needs frame 0 again
         file.write_bytes(Path("clip/00100.png").read_bytes())
     options, point = {"detail": 0, "tracking": 448, "reuse": True}, ChosenPoint((0.17, 0.5))
     assert segment(options, 200, point) is None
-    with np.load(next(tmp_path.glob("cache/isomer/maps/*/192.npz"))) as state:
-        arrays = [array for array in state.values() if array.ndim > 1]
+    notes = {file.stem: zipfile.ZipFile(file).read("note") for file in tmp_path.glob("cache/isomer/maps/*/*.note")}
+    assert notes.keys() == {"shots", "identities"}
+    assert json.loads(notes["shots"])
+    with np.load(io.BytesIO(notes["identities"])) as identities:
+        arrays = [array for array in identities.values() if array.ndim > 1]
     assert arrays
     assert not [array.shape for array in arrays if array.dtype == np.uint8 or (array.ndim > 2 and array.shape[2] < 5)]
     with caplog.at_level(logging.INFO, "isomer"):

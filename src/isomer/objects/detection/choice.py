@@ -1,13 +1,15 @@
 """Choose the detected objects that a user's options need. It reads no pixels."""
 
+import json
 from collections.abc import Sequence
 from enum import Enum, auto
 from typing import NamedTuple
 
 from isomer.errors import ArgumentError, ArgumentWarning, warn_about_maps
-from isomer.objects.detection.detected_objects import LIVING, DetectedObject, kind_of
+from isomer.objects.detection.detected_objects import LIVING, DetectedObject, Sighting, kind_of
 from isomer.objects.geometry import overlap
 from isomer.objects.rules import RULES
+from isomer.runtime.networks.detector import Detection
 
 _MAX_OBJECTS = 12  # bystanders of a shot, and objects of a name in it; each adds to the time of tracking
 
@@ -34,7 +36,7 @@ class Role(Enum):
     """What the tracker does with an object."""
 
     MAIN = auto()  # it is tracked as a main object
-    WANTED = auto()  # it is tracked, and is a main object where the proposer's votes support it
+    WANTED = auto()  # it is tracked, inside of the mask of the votes or beside it
     OTHER = auto()  # it only gives its name to an object that has its box
 
 
@@ -68,6 +70,23 @@ def choose(shots: Sequence[Sequence[DetectedObject]], wish: Wish) -> list[list[C
     named = [obj for name in sorted(wish.keep - wish.hidden) for obj in _select_named(shots, name)]
     named += [obj for objects in shots for obj in objects if obj.name in wish.hidden]
     return [_choose_in_shot(objects, [obj for obj in objects if obj in named], wish) for objects in shots]
+
+
+def write_choices(choices: Sequence[Choice]) -> bytes:
+    """Return some choices as JSON."""
+    listed = [(choice.obj.sightings, choice.role.name, choice.after, choice.before) for choice in choices]
+    return json.dumps(listed, default=float).encode()
+
+
+def read_choices(data: bytes) -> list[Choice]:
+    """Return what `write_choices` has written."""
+    choices = []
+    for listed, role, *rivals in json.loads(data):
+        sightings = [
+            Sighting(position, Detection(tuple(box), names), motion) for position, (box, names), motion in listed
+        ]
+        choices.append(Choice(DetectedObject(sightings), Role[role], *rivals))
+    return choices
 
 
 def _choose_in_shot(objects: Sequence[DetectedObject], named: Sequence[DetectedObject], wish: Wish) -> list[Choice]:

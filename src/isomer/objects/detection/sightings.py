@@ -20,12 +20,6 @@ _CHANGE_INTERVAL, _MAX_BURST = 3, 4  # frames for each further search on average
 _MAX_CHANGE = 0.4  # fraction of a known box that may change before somebody may have left it
 
 
-def sample_positions(positions: range, interval: int, fewest: int) -> list[int]:
-    """Return the positions of the frames in which objects are sought: the middles of equal parts of a shot."""
-    count = min(max(-(-len(positions) // interval), fewest), len(positions))
-    return [positions[(2 * part + 1) * len(positions) // (2 * count)] for part in range(count)]
-
-
 def search_closely(shot: Shot, detect: Detect, names: Collection[str]) -> Iterator[tuple[int, list[Sighting]]]:
     """Yield positions with their objects: often, and wherever the picture changes beside the objects of some names."""
     matcher, savings = KeyFrameMatcher(MAP_SIZE // 2), float(_MAX_BURST)

@@ -19,11 +19,11 @@ from isomer.masks import Mask
 from isomer.media import Frame, LabelMap, SegmentedFrame
 from isomer.objects.color_histogram import quantize_colors
 from isomer.objects.geometry import box_around
+from isomer.objects.identities import Arrival, Identities
 from isomer.objects.likeness import load_describer
 from isomer.objects.regions.frame_tracker import ObjectTracker
 from isomer.objects.regions.tracklets import Tracklets
 from isomer.objects.tracked_object import FrameTime, LazyMaps, TrackedObject, describe_object
-from isomer.objects.tracking.identities import Arrival, Identities
 from isomer.objects.video_objects import VideoObjects, label_shape
 from isomer.options import VideoOptions
 from isomer.runtime import Runtime

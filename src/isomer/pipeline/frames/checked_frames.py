@@ -1,6 +1,7 @@
 """Check the frames that a user passes to `Segmenter`."""
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
+from itertools import islice
 from pathlib import Path
 from typing import TYPE_CHECKING, cast
 
@@ -13,6 +14,7 @@ from isomer.masks import Window
 from isomer.media import Frame
 from isomer.media.frame import seek_frames
 from isomer.media.images.decoded import YUVImage
+from isomer.media.reading.pipe import find_pipe
 from isomer.objects.cropping import crop_frames
 
 if TYPE_CHECKING:
@@ -69,8 +71,24 @@ class CheckedFrames:
         items = ((n, item) for n, item in enumerate(self._frames) if getattr(item, "index", n) >= index)
         return self._crop(seek_frames((_copy_frame(item, position) for position, item in items), index, time))
 
+    def read_from(self, position: int, index: int) -> Iterator[Frame]:
+        """Return the frames from one on, given its position and its index; they have been read before."""
+        items: Iterator[tuple[int, AnyFrame]]
+        if hasattr(self._frames, "seek"):
+            items = enumerate(seek_frames(cast("Iterable[Frame]", self._frames), index), position)
+        else:
+            items = islice(enumerate(self._frames), position, None)
+        return self._crop(_copy_frame(item, number) for number, item in items)
+
     def _crop(self, frames: Iterator[Frame]) -> Iterator[Frame]:
         return frames if self._window is None else crop_frames(frames, self._window)
+
+
+def can_read_ahead(frames: Frames) -> bool:
+    """Whether a video is complete and can be read at several places. Any other iterable may be a camera."""
+    if (path := getattr(frames, "path", None)) and (pipe := find_pipe(path)):
+        return not pipe.is_streaming
+    return isinstance(frames, (Sequence, np.ndarray, CheckedFrames)) or hasattr(frames, "seek")
 
 
 def _read_capture(capture: cv2.VideoCapture) -> Iterator[NDArray[np.uint8]]:

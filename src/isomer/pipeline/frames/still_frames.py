@@ -21,7 +21,7 @@ def settle_maps(frames: Iterable[FrameMaps]) -> Iterator[FrameMaps]:
         if is_blank(maps.frame.decoded):
             empty = np.zeros_like(maps.values)
             yield maps._replace(values=empty, main_values=empty)
-        elif held and not maps.late and is_repeated_frame(held.frame, maps.frame):
+        elif held and is_repeated_frame(held.frame, maps.frame):
             yield maps._replace(values=held.values, main_values=held.main_values, owners=held.owners, hair=held.hair)
         else:
             held = maps

@@ -66,6 +66,14 @@ class VideoThreads(Stages):
             return key_frames
         return self.prefetch(key_frames)
 
+    def park(self, frame: Frame) -> Frame:
+        """Return a frame that is small until `fetch`."""
+        return self._parking.park(frame) if self._parking else frame
+
+    def shrink(self, frame: Frame) -> Frame:
+        """Return the same small frame, but drop its full image."""
+        return self._parking.park(frame, is_fetched=False) if self._parking else frame
+
     def fetch(self, frame: Frame) -> Frame:
         """Return a frame of `read_ahead` with its full image."""
         return self._parking.fetch(frame) if self._parking else frame.replace()

@@ -14,12 +14,14 @@ from functools import partial
 from itertools import chain
 from typing import NamedTuple
 
+import cv2
 import numpy as np
 
 from isomer.corrections.object_tracker import TrackedFrame, WholeObjectTracker
 from isomer.errors import InputError
 from isomer.flow.shot import Shot
-from isomer.masks import WHOLE
+from isomer.flow.warp import resize_map
+from isomer.masks import probability_to_uint8
 from isomer.media import Frame
 from isomer.media.labels import MAX_ID, resize_labels
 from isomer.objects.tracked_object import objects_in
@@ -27,13 +29,12 @@ from isomer.objects.video_objects import VideoObjects
 from isomer.options import VideoOptions
 from isomer.pipeline.hiding.matching import find_counterparts, find_nearest_view
 from isomer.pipeline.hiding.objects import HiddenObjects, lacks_search, view_results
-from isomer.pipeline.late_objects import draw_object
 from isomer.pipeline.storage.store import Store
 from isomer.runtime import Runtime
 from isomer.runtime.networks.sam2 import load_sam2
 from isomer.storage import Results
 from isomer.storage.shots import read_images
-from isomer.system.steps import TRACING, count_items, plan
+from isomer.system.steps import FOLLOWING, count_items, plan
 
 _log = logging.getLogger(__name__)
 
@@ -101,8 +102,8 @@ def add_missed(frames: Iterable[Frame], results: Results, options: VideoOptions)
         return
     assert results.search is not None
     with results.search.copy() as search:
-        plan(TRACING, sum(len(results.shot_at(position)) for _, position in missed))
-        deque(count_items(TRACING, _draw_missed(frames, results, search, missed, options)), maxlen=0)
+        plan(FOLLOWING, sum(len(results.shot_at(position)) for _, position in missed))
+        deque(count_items(FOLLOWING, _draw_missed(frames, results, search, missed, options)), maxlen=0)
         known = {obj.id: obj for obj in search.objects.objects}
         objects = [known.get(obj.id, obj) for obj in objects_in(search.labels, search.frame_times)]
         search.set_objects(VideoObjects(objects, search.frame_times, search.labels), search.cuts)
@@ -126,5 +127,15 @@ def _draw_missed(
         earlier = tracker.track(mask, range(position, positions.start - 1, -1))
         later = tracker.track(mask, range(position, positions.stop))
         for tracked in chain([first], earlier, later):
-            draw_object(search, tracked.position, tracked.probability, None, new_id, WHOLE)
+            _add_object(search, tracked, new_id)
             yield tracked.position
+
+
+def _add_object(results: Results, tracked: TrackedFrame, object_id: int) -> None:
+    """Add an object to a stored frame."""
+    position, main_values = tracked.position, results.main_maps[tracked.position]
+    drawn = probability_to_uint8(resize_map(tracked.probability, *main_values.shape))
+    values = np.maximum(cv2.resize(results.maps[position], drawn.shape[::-1]), drawn)
+    labels = results.labels[position].copy()
+    labels[resize_labels(drawn, labels.shape) >= 255 * results.threshold] = object_id
+    results.store_frame(position, values, np.maximum(main_values, drawn), labels)

@@ -7,7 +7,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from isomer.flow import ANCHOR_INTERVAL
-from isomer.flow.network_input import CandidateFrame
+from isomer.flow.frame_window import FrameWindow
 from isomer.masks import Probability, probability_to_uint8
 from isomer.objects.faint_objects import add_all_traces, add_faint_objects, add_twins
 from isomer.objects.filling.detail import KnownMap
@@ -19,26 +19,23 @@ from isomer.pipeline.maps.live_frames import Request
 from isomer.pipeline.maps.map_memory import MapMemory
 from isomer.pipeline.maps.screen_text import leave_out_page
 from isomer.pipeline.stream_networks import StreamNetworks
+from isomer.tracking.passes import Vote
 
 
-class Voter:
-    """Gives the tracker the main network's map of a frame, when it asks for a vote.
+def prepare_vote(
+    networks: StreamNetworks, is_for_hiding: bool, frames: FrameWindow, position: int
+) -> Callable[[], Vote]:
+    """Read a frame of a shot, and return what runs the main network on it."""
+    inputs = networks.inputs.create_in_shot(frames, position)
+    add_bystanders = _choose_bystanders(networks, is_for_hiding)
+    return lambda: Vote(leave_out_page(networks.predict(inputs), inputs.images[0]), add_bystanders)
 
-    Attributes:
-        is_on: Whether the network runs. If not, every vote is empty, and only prompts tell the objects.
-    """
 
-    def __init__(self, networks: StreamNetworks) -> None:
-        self._networks = networks
-        self.is_on = True
-
-    def __call__(self, candidate: CandidateFrame, is_mirrored: bool) -> Probability:
-        """Return the vote of a frame, float32 [h, w]. The network may read its mirror image, for a second opinion."""
-        if not self.is_on:
-            return np.zeros((1, 1), np.float32)
-        inputs = candidate.create_input(is_mirrored)
-        vote = leave_out_page(self._networks.predict(inputs), inputs.images[0])
-        return np.ascontiguousarray(vote[:, ::-1]) if is_mirrored else vote
+def _choose_bystanders(networks: StreamNetworks, is_for_hiding: bool) -> Callable[[Probability], Probability]:
+    """Return what adds the bystanders to a map of the main network."""
+    if not networks.preset.has_faint_bystanders:
+        return np.asarray
+    return add_all_traces if is_for_hiding else add_faint_objects
 
 
 def predict_key_frames(
@@ -107,8 +104,4 @@ class LivePredictor:
     def _choose_objects(self, probability: Probability) -> Probability:
         if not (self._task.is_for_hiding or self._task.has_objects):
             return keep_main_object(probability)
-        if not self._networks.preset.has_faint_bystanders:
-            return probability
-        if self._task.is_for_hiding:
-            return add_all_traces(probability)
-        return add_faint_objects(probability)
+        return _choose_bystanders(self._networks, self._task.is_for_hiding)(probability)

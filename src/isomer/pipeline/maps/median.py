@@ -11,7 +11,7 @@ from isomer.flow.warp import locate_sources, look_up, resize_part, warp_backward
 from isomer.masks import find_window, probability_from_uint8
 from isomer.media import Frame
 from isomer.media.images.decoded import Image
-from isomer.objects.frame_maps import FrameMaps, split_into_parts
+from isomer.objects.frame_maps import FrameMaps, split_at_cuts
 from isomer.runtime.networks.edges import compute_trust
 from isomer.system.timing import timed
 
@@ -20,8 +20,8 @@ _MARGIN = 16  # pixels around the objects that are computed
 
 
 def take_medians(frames: Iterable[FrameMaps]) -> Iterator[FrameMaps]:
-    """Yield the maps of a video, one frame late; the first and the last of each part stay as they are."""
-    for part, _ in split_into_parts(frames):
+    """Yield the maps of a video, one frame late; the first and the last of each shot stay as they are."""
+    for part, _ in split_at_cuts(frames):
         before = now = None
         for after in chain(part, [None]):
             if now:

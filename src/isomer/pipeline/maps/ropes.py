@@ -12,9 +12,11 @@ import numpy as np
 
 from isomer.flow.frame_window import HeldFrames
 from isomer.flow.thin_lines import Line, find_lines
-from isomer.objects.frame_maps import FrameMaps, split_into_parts
+from isomer.objects.frame_maps import FrameMaps, split_at_cuts
 from isomer.system.timing import timed
 
+ROPES_REACH = 64
+"""Earlier frames on which the ropes of a frame depend."""
 _STEPS = -4, 4, -2, 2, -3, 3, -1, 1  # to the frames that show the backdrop; the first four in the shot count
 _WITNESSES, _MIN_CLEAR = 10, 3  # frames on each side that are asked about a line, and those that have to show it
 _TURN, _TURN_PER_FRAME = np.radians([6, 2.5])  # by which a rope's direction may differ between frames
@@ -25,8 +27,8 @@ _DELAY = _LEAD + _WITNESSES  # the same for its ropes
 
 
 def add_ropes(frames: Iterable[FrameMaps], first: int = 0) -> Iterator[FrameMaps]:
-    """Yield the maps of a video with ropes; see `split_into_parts` for the frames on which they depend."""
-    for part, start in split_into_parts(frames, first):
+    """Yield the maps of a video with ropes, given the position of the first; they depend on `ROPES_REACH` before."""
+    for part, start in split_at_cuts(frames, first):
         yield from _add_to_part(part, start)
 
 

@@ -1,7 +1,6 @@
 """The store: the results of a video, as far as they are known. The command, Python, a batch and the server use it."""
 
 import logging
-import math
 import warnings
 from collections import deque
 from collections.abc import Callable, Generator, Iterable, Iterator
@@ -20,16 +19,15 @@ from isomer.flow.backward import BackwardFlow, add_backward_flow
 from isomer.masks import probability_from_uint8
 from isomer.media import Frame
 from isomer.media.frame import seek_frames
+from isomer.objects.detection.choice import read_choices, write_choices
 from isomer.objects.frame_maps import Beginnings, FrameMaps
 from isomer.objects.regions.video_tracker import VideoTracker
 from isomer.objects.tracked_object import FrameTime, objects_in
-from isomer.objects.tracking.named import ChosenPoint, Search
 from isomer.objects.video_objects import VideoObjects
 from isomer.options import QualityPreset, VideoOptions
 from isomer.pipeline.choosing import choose_objects, read_wish
-from isomer.pipeline.late_objects import trace_back
-from isomer.pipeline.map_task import MapTask
-from isomer.pipeline.resuming import count_warm_up, list_needed_frames
+from isomer.pipeline.map_task import IDENTITIES, SEARCH, MapTask
+from isomer.pipeline.resuming import WARM_UP
 from isomer.pipeline.storage.reuse import compute_key, open_cached_work
 from isomer.pipeline.storage.stored_parts import StoredWork
 from isomer.pipeline.stream import Stream
@@ -38,13 +36,10 @@ from isomer.runtime.networks.detector import load_detector
 from isomer.storage.results import Origin, Results
 from isomer.storage.shots import read_images
 from isomer.system.progress import show_progress
-from isomer.system.steps import CORRECTING, SEARCHING, SEGMENTING, TRACING, advance, count_items, plan, plan_frames
+from isomer.system.steps import CORRECTING, SEARCHING, SEGMENTING, advance, count_items, plan, plan_frames
+from isomer.tracking.prompts import ChosenPoint, Search
 
 _log = logging.getLogger(__name__)
-
-
-class LateObjectError(Exception):
-    """Frames that have been handed on lack an object. The store has it now, and is finished."""
 
 
 class Store(ExitStack):
@@ -139,24 +134,16 @@ class Store(ExitStack):
         self._finish()
 
     def follow(self) -> Generator[FrameMaps]:
-        """Finish results without IDs, and yield each frame's maps as soon as they are stored.
-
-        Raises:
-            LateObjectError: Earlier maps have changed.
-        """
+        """Finish results without IDs, and yield each frame's maps as soon as they are stored."""
         with closing(self._draw()) as drawn:
-            yield from filter(lambda _: not self._beginnings.late, drawn)
-        is_late = bool(self._beginnings.late)
+            yield from drawn
         self._finish()
-        if is_late:
-            raise LateObjectError
 
     def _draw(self) -> Generator[FrameMaps]:
         """Yield the maps of all frames: those that a stopped run has stored, then new ones, which are stored."""
         frames, results, beginnings, work = self.frames, self.results, self._beginnings, self._work
-        save_state = work.save_state if work.may_write else None
-        task = MapTask(self._has_objects, save_state=save_state, is_for_hiding=self.options.segments_for_hiding)
-        state_file = work.restore_parts(results, beginnings)
+        if not (self._has_objects and results.is_tracked) or work.read(IDENTITIES):  # or the IDs would begin anew
+            work.restore_parts(results, beginnings)
         if start := len(results):
             _log.info("%s: goes on after the %d frames of a stopped run", self._name, start)
             self._repeat_warnings()
@@ -166,10 +153,13 @@ class Store(ExitStack):
                 marked = frame.replace(picture=results.pictures[position])
                 stored = results.maps[position], results.main_maps[position]
                 yield FrameMaps(marked, *stored, position in shots, hair=results.read_hair(position))
-            task = continue_task(task, results, state_file, self.options)
-            frames = seek_frames(frames, results.frame_times[task.first_position].index)
-        else:
-            task = task._replace(search=self._search())
+
+        is_for_hiding = self.options.segments_for_hiding
+        task = MapTask(self._has_objects, search=self._search(), is_for_hiding=is_for_hiding, start=start, notes=work)
+        if start and not results.is_tracked:
+            first = _find_warm_up(results)
+            task = task._replace(first_position=first, pictures=results.pictures[first:])
+            frames = seek_frames(frames, results.frame_times[first].index)
         with closing(self.stream.draw_maps(frames, task)) as drawn:
             for maps in count_items(SEGMENTING, drawn, start):
                 append_maps(maps, results, beginnings)
@@ -179,27 +169,22 @@ class Store(ExitStack):
 
     def _search(self) -> Search:
         """Return the sources of the tracker's objects; the detector searches the whole video for them."""
-        options = self.options
-        search = Search(point=self._point)
-        if self._wish:
-            plan_frames(SEARCHING, self.frames, 4 if options.searched_names else 1)  # that search is closer
-            choices = choose_objects(self.frames, options, self._wish)
-            return search._replace(choices=choices, has_votes=self._wish.needs_main)
-        return search
+        if not self._wish:
+            return Search(point=self._point)
+        if (note := self._work.read(SEARCH)) and len(self.results):  # whose parts have the warnings of the search
+            choices = read_choices(note)
+        else:
+            plan_frames(SEARCHING, self.frames, 4 if self.options.searched_names else 1)  # that search is closer
+            choices = choose_objects(self.frames, self.options, self._wish)
+            self._work.write(SEARCH, write_choices(choices))
+        return Search(choices, self._wish.needs_main, self._point)
 
     def _finish(self) -> None:
-        """Give the maps of all frames their cuts and the tracker's objects, and trace the late ones back."""
-        results, beginnings = self.results, self._beginnings
-        results.cuts = beginnings.cuts
+        """Give the maps of all frames their cuts and the tracker's objects."""
+        self.results.cuts = self._beginnings.cuts
         self._describe_objects()
-        if beginnings.late and not isinstance(self.frames, Iterator):
-            plan(TRACING, sum(position - results.shot_at(position).start for position, _ in beginnings.late))
-            traced = trace_back(self.frames, results, beginnings, self.options, self._point)
-            deque(count_items(TRACING, traced), maxlen=0)
-            self._describe_objects()
-        beginnings.late.clear()
         if self._folder is None:
-            self._work.save_finished(results, beginnings)
+            self._work.save_finished(self.results, self._beginnings)
         self.is_finished = True
 
     def _describe_objects(self) -> None:
@@ -264,19 +249,12 @@ def plan_segmenting(frames: Iterable[Frame], options: VideoOptions) -> None:
     plan_frames(SEGMENTING, frames, (options.preset_values.tracking / QualityPreset.tracking) ** 2 or 0.4)
 
 
-def continue_task(
-    task: MapTask, results: Results, state_file: Path | None, options: VideoOptions, origin: int = 0
-) -> MapTask:
-    """Return the task that goes on after the frames of a stopped one, whose results begin at the position `origin`."""
-    first = len(results) - count_warm_up(options.preset_values)
-    oldest = min(list_needed_frames(state_file), default=math.inf) if state_file else math.inf
-    while first >= 0 and results.frame_times[first].index > oldest:  # a state has no pixels, so they are read again
-        first -= ANCHOR_INTERVAL
+def _find_warm_up(results: Results) -> int:
+    """Return the position from which a run without the tracker reads, to go on after the frames of a stopped one."""
+    first = max(len(results) - WARM_UP, 0)
     while first > 0 and not results.maps[first].any():  # a cut is found only if no blank frame comes first
         first -= ANCHOR_INTERVAL
-    if first >= 0 or not origin:  # or else it reads from the same frame as before
-        task = task._replace(first_position=origin + max(first, 0), pictures=results.pictures[max(first, 0) :])
-    return task._replace(start=origin + len(results), state_file=state_file)
+    return first
 
 
 def append_maps(maps: FrameMaps, results: Results, beginnings: Beginnings) -> None:

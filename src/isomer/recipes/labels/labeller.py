@@ -10,13 +10,13 @@ from isomer.datasets.synthetic.scene import Image
 from isomer.masks import Logits, Mask, iou, label_mask
 from isomer.media.images.resize import resize_image
 from isomer.objects.geometry import Box, Point, box_around, cell_at, coverage, draw_box, draw_points
-from isomer.objects.tracking.close_up import CERTAIN, Candidate, CloseUp, place_window
 from isomer.recipes.labels import subject
 from isomer.recipes.labels.review import ANEW, CLOSE, Amendment, parse_correction
 from isomer.recipes.labels.subject import DetectedThing
 from isomer.recipes.labels.teacher import Teacher
 from isomer.runtime.networks.detector import Detector
 from isomer.runtime.networks.dinov2 import Dinov2
+from isomer.tracking.close_up import CERTAIN, Candidate, CloseUp, place_window
 
 KEPT = "kept"
 """The verdict on a file that has masks."""

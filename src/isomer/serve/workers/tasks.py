@@ -25,7 +25,6 @@ from isomer.media import Frame, FrameSource
 from isomer.media.drawing.background import Canvas, open_background
 from isomer.media.drawing.titles.title import open_font
 from isomer.media.images.files import is_still_image
-from isomer.objects.tracking.named import ChosenPoint
 from isomer.options import VideoOptions
 from isomer.pipeline.storage.migration import migrate_job
 from isomer.pipeline.storage.store import Store, load_stream, with_tracker
@@ -40,6 +39,7 @@ from isomer.storage import Results
 from isomer.storage.job import job_results
 from isomer.system.damage import record_damage
 from isomer.system.steps import WRITING, advance, plan
+from isomer.tracking.prompts import ChosenPoint
 
 _FONT_SIGNATURES = b"\0\1\0\0", b"OTTO", b"true", b"ttcf", b"wOFF", b"wOF2"
 
