@@ -32,10 +32,10 @@ from isomer.options import SegmenterOptions
 from isomer.pipeline.frames.seeking import SeekingShot
 from isomer.pipeline.frames.shot_list import split_into_spans
 from isomer.pipeline.maps.main_maps import prepare_vote
-from isomer.pipeline.storage.inputs import fingerprint_frames
 from isomer.pipeline.stream_networks import StreamNetworks
 from isomer.runtime.network import Inputs, NetworkFunction
 from isomer.runtime.networks.sam2 import Sam2
+from isomer.storage.inputs import fingerprint_frames
 from isomer.system.files import atomic_path
 from isomer.tracking.agreement import agree, read_vote, sharpen
 from isomer.tracking.anchors import spread_anchors

@@ -45,7 +45,8 @@ def measure(video: Path, options: Sequence[str] = ()) -> Times:
 def _run(record: str, *arguments: str) -> int:
     """Run the command with reuse, and write the processor seconds of its storing into a file."""
     from isomer.cli.main import main
-    from isomer.pipeline.storage import reuse, store, stored_edges, stored_parts
+    from isomer.pipeline import store
+    from isomer.storage import reuse, stored_edges, stored_parts
 
     seconds = []
 

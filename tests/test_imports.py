@@ -26,7 +26,7 @@ LAYERS = {
     "objects": ["flow"],
     "tracking": ["objects"],
     "datasets": ["flow"],
-    "storage": ["objects"],
+    "storage": ["objects", "edges"],
     "edges": ["objects"],
     "corrections": ["tracking", "storage", "edges"],
     "pipeline": ["corrections", "datasets"],

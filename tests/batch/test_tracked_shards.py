@@ -12,8 +12,8 @@ from isomer.batch.inputs import Video
 from isomer.batch.options import BatchOptions
 from isomer.batch.shards import Shard, split
 from isomer.batch.worker import BatchWorker
-from isomer.pipeline.storage.stored_parts import list_parts
 from isomer.storage import Results
+from isomer.storage.stored_parts import list_parts
 
 
 def write_images(folder, frames):

@@ -10,7 +10,7 @@ from isomer import Segmenter
 from isomer.options import VideoOptions
 from isomer.pipeline import read_results
 from isomer.pipeline.map_task import MapTask
-from isomer.pipeline.storage.store import create_results
+from isomer.pipeline.store import create_results
 from isomer.runtime.networks.hair import UNKNOWN_HAIR
 from isomer.storage import Results
 

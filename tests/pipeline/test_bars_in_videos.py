@@ -27,7 +27,7 @@ from isomer.objects.tracked_object import FrameTime
 from isomer.options import VideoOptions
 from isomer.pipeline import create_results, find_objects, read_results
 from isomer.pipeline.outputs import segment_frames
-from isomer.pipeline.storage.store import Store
+from isomer.pipeline.store import Store
 from isomer.storage.results import Origin, Results
 
 LETTERBOX, PILLARBOX = np.s_[24:168, 0:WIDTH], np.s_[0:HEIGHT, 80:240]

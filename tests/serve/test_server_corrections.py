@@ -29,7 +29,7 @@ from stand_ins.limits import set_limits
 
 from isomer.media.images.files import encode_image
 from isomer.pipeline import segment_video
-from isomer.pipeline.storage.store import open_session
+from isomer.pipeline.store import open_session
 from isomer.serve.jobs import SCRATCH
 from isomer.serve.routes.corrections import CorrectionRequest
 from isomer.storage import Results

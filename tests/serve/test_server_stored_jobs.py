@@ -14,7 +14,7 @@ from stand_ins.workers import segment_bright
 
 from isomer.masks import iou
 from isomer.options import VideoOptions
-from isomer.pipeline.storage.store import open_session
+from isomer.pipeline.store import open_session
 from isomer.serve.jobs import read_job
 from isomer.serve.options import Limits
 from isomer.serve.workers import tasks

@@ -14,7 +14,7 @@ from stand_ins._patches import fail, replace, replace_in_place, wrap
 _WRITERS = {
     "checkpoints": "pathlib.Path.write_bytes",
     "stored maps": "isomer.storage.results.Results.save",
-    "stored edges": "isomer.pipeline.storage.stored_edges._encode",
+    "stored edges": "isomer.storage.stored_edges._encode",
     "temporary files": "tempfile.TemporaryFile",
     "jobs": "isomer.serve.job_store.JobStore.save",
     "uploads": "isomer.serve.routes.upload.receive_form",

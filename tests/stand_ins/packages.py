@@ -14,7 +14,7 @@ import numpy as np
 
 from stand_ins._patches import answer, bypass_cache, open_patch, replace, replace_in_place, replace_item, wrap
 
-_INPUTS = "isomer.pipeline.storage.inputs"
+_INPUTS = "isomer.storage.inputs"
 
 
 def uninstall(*packages: str) -> None:

@@ -6,7 +6,7 @@ import numpy as np
 
 from isomer.media import Frame
 from isomer.options import VideoOptions
-from isomer.pipeline.storage.store import Store
+from isomer.pipeline.store import Store
 from isomer.serve.options import Limits
 from isomer.serve.workers import tasks
 from isomer.serve.workers.source import open_upload

@@ -22,7 +22,7 @@ _STAGES = {
     "converting a frame to RGB": "isomer.media.images.decoded.YUVImage.compute",
     "converting a matte to floats": "isomer.media.matte.Matte.compute",
     "hashing files": "isomer.system.fingerprint._read_contents",
-    "migrating corrections": "isomer.pipeline.storage.migration._add_corrections",
+    "migrating corrections": "isomer.pipeline.migration._add_corrections",
     "converting a network": "isomer.runtime.exporting.conversion.create_graph",
     "running a batch": "isomer.batch.run.segment_batch",
     "starting Ray": "isomer.batch.ray_workers.start_workers",
@@ -125,7 +125,7 @@ def stop_after_storing(count: int, error: type[BaseException]) -> list[int]:
             raise error
         append(maps, *arguments)
 
-    wrap("isomer.pipeline.storage.store.append_maps", append_or_stop)
+    wrap("isomer.pipeline.store.append_maps", append_or_stop)
     return indices
 
 
@@ -139,7 +139,7 @@ def while_corrections_are_tracked(action: Callable[[], object]) -> None:
                 pool.submit(actions.pop()).result()
         finish(*arguments)
 
-    wrap("isomer.pipeline.storage.store.finish_tracking", act_and_finish)
+    wrap("isomer.pipeline.store.finish_tracking", act_and_finish)
 
 
 def open_next_project_with(results: object) -> None:

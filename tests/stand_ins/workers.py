@@ -26,7 +26,7 @@ from isomer.objects.frame_maps import FrameMaps
 from isomer.objects.geometry import cell_at, draw_box
 from isomer.options import VideoOptions
 from isomer.pipeline.map_task import MapTask
-from isomer.pipeline.storage.store import open_session
+from isomer.pipeline.store import open_session
 from isomer.serve.options import Limits
 from isomer.serve.workers import tasks
 from isomer.serve.workers.result_tasks import ResultRequest, write_result

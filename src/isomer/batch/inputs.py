@@ -14,7 +14,7 @@ from isomer.media import OUTPUT_FORMATS
 from isomer.media.detection import is_video
 from isomer.media.images.files import IMAGE_SUFFIXES
 from isomer.media.reading.pipe import is_input_pipe
-from isomer.pipeline.storage.inputs import fingerprint_frames
+from isomer.storage.inputs import fingerprint_frames
 from isomer.storage.project import has_corrections, project_beside
 from isomer.system.files import decode_text, local_path, suggest_file, unquote
 from isomer.system.fingerprint import fingerprint

@@ -21,7 +21,7 @@ from isomer.media import OUTPUT_FORMATS
 from isomer.media.writing.formats import warn_unused_options
 from isomer.media.writing.still import find_formats
 from isomer.options.output_settings import has_removed_model, resume_options
-from isomer.pipeline.storage.inputs import fingerprint_model, fingerprint_program, list_layer_files
+from isomer.storage.inputs import fingerprint_model, fingerprint_program, list_layer_files
 from isomer.system.files import lock_folder, remove_partial_files
 from isomer.system.fingerprint import fingerprint
 from isomer.system.recorded_warnings import record_warnings

@@ -25,12 +25,12 @@ from isomer.pipeline import identify_objects
 from isomer.pipeline.corrected import find_corrected, write_corrected
 from isomer.pipeline.map_task import MapTask
 from isomer.pipeline.points import resolve_points, select_at_points
-from isomer.pipeline.storage.reuse import compute_key
-from isomer.pipeline.storage.store import append_maps, find_origin, load_stream
-from isomer.pipeline.storage.stored_parts import StoredWork, append_part, is_intact, list_parts, save_part
+from isomer.pipeline.store import append_maps, find_origin, load_stream
 from isomer.pipeline.writing import segment_to_outputs, write_results
 from isomer.runtime import Runtime
 from isomer.storage import Results
+from isomer.storage.reuse import compute_key
+from isomer.storage.stored_parts import StoredWork, append_part, is_intact, list_parts, save_part
 from isomer.system.damage import record_damage
 from isomer.system.files import atomic_path, remove_partial_files, report_write_errors
 from isomer.system.recorded_warnings import capture_warnings

@@ -80,7 +80,7 @@ def _predict(arguments: argparse.Namespace, options: VideoOptions) -> Iterator[S
         predict_dataset,
         read_settings,
     )
-    from isomer.pipeline.storage.inputs import fingerprint_model, list_own_model_files
+    from isomer.storage.inputs import fingerprint_model, list_own_model_files
 
     earlier = read_settings(arguments.out)
     if PUBLISHED_KEY in earlier:

@@ -90,17 +90,17 @@ def _find_heads(mask: Mask, axis: int) -> Iterator[tuple[NDArray[Any], float]]:
     open_at_top = np.pad(mask, ((0, 1), (1, 1))).view(np.uint8)  # where a close-up cuts off a head
     depth = cv2.distanceTransform(open_at_top, cv2.DIST_L2, cv2.DIST_MASK_5)[:-1, 1:-1]
     core = (depth / depth.max()) ** 8
-    yield _CORE_WEIGHT * core / core.sum(), depth.max() / 2
+    yield _CORE_WEIGHT * core / core.sum(), float(depth.max()) / 2
     if not mask[0].any():  # else the highest part may be legs, whose head is above the picture
         below_top = mask.any(1, keepdims=True).cumsum(0) / depth.max()
         top = (depth * np.exp(-(1 + axis) * below_top)) ** 4  # a viewport that moves up and down loses it sooner
-        yield _TOP_WEIGHT * top / top.sum(), depth.max() / 2
-    for radius in np.multiply(_HEAD_SIZES, depth.max()):
+        yield _TOP_WEIGHT * top / top.sum(), float(depth.max()) / 2
+    for radius in np.multiply(_HEAD_SIZES, depth.max()).tolist():
         sigma = max(radius / np.sqrt(2), 1)
         blurred = cv2.GaussianBlur(mask.astype(np.float32), (0, 0), sigma)
         xx, yy, xy = (cv2.Sobel(blurred, -1, *orders, scale=sigma**2 / 4) for orders in ((2, 0), (0, 2), (1, 1)))
         roundness = np.clip((xx * yy - xy**2) / _DISC, 0, 0.5) * (xx < 0)  # gaps are round too
-        above = np.maximum(blurred.cumsum(0) / radius - 1, 0)
+        above = np.maximum(np.cumsum(blurred, 0) / radius - 1, 0)
         yield (roundness / sigma) ** 2 * np.exp(-_COVER_LOSS * above), radius
 
 

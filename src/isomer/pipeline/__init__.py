@@ -6,7 +6,7 @@ from isomer.pipeline.outputs import read_results, segment_frames, select_maps, w
 from isomer.pipeline.projects import add_corrections, open_project
 from isomer.pipeline.segmenter import Segmenter
 from isomer.pipeline.sheets.changes import draw_correction_sheet
-from isomer.pipeline.storage.store import create_results, identify_objects
+from isomer.pipeline.store import create_results, identify_objects
 from isomer.pipeline.video import Summary, segment_video
 
 __all__ = [

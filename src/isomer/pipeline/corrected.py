@@ -14,7 +14,7 @@ from isomer.media.reading.pipe import is_input_pipe
 from isomer.media.writing.frames import FrameCount
 from isomer.options import VideoOptions
 from isomer.pipeline.projects import check_options, open_project, write_project
-from isomer.pipeline.storage.store import finish_tracking, open_session
+from isomer.pipeline.store import finish_tracking, open_session
 from isomer.pipeline.writing import segment_to_outputs
 from isomer.storage import Results
 from isomer.storage.project import find_video, has_corrections, project_beside, read_project

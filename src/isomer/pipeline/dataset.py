@@ -21,7 +21,7 @@ from isomer.options import VideoOptions
 from isomer.options.output_settings import binding_settings
 from isomer.pipeline.outputs import SegmentedFrames
 from isomer.pipeline.segmenter import Segmenter
-from isomer.pipeline.storage.inputs import fingerprint_frames, fingerprint_program
+from isomer.storage.inputs import fingerprint_frames, fingerprint_program
 from isomer.system.files import FileTransaction, atomic_path
 from isomer.system.replacing import Origin, has_content, refuse_foreign
 from isomer.system.stored_formats import PREDICTIONS

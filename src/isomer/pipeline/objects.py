@@ -15,9 +15,9 @@ from isomer.objects.tracked_object import TrackedObject
 from isomer.options import VideoOptions
 from isomer.pipeline.corrected import correct_other_results, find_corrected, has_requested_masks
 from isomer.pipeline.projects import open_project, refuse_other_results
-from isomer.pipeline.storage.inputs import fingerprint_model, list_own_model_files
-from isomer.pipeline.storage.store import create_results
+from isomer.pipeline.store import create_results
 from isomer.storage import Results
+from isomer.storage.inputs import fingerprint_model, list_own_model_files
 from isomer.storage.project import SUFFIX, is_project, lock_project, read_project, save_project
 from isomer.storage.replacing import keeps_project
 from isomer.system.files import undo_on_error

@@ -27,11 +27,11 @@ from isomer.pipeline.hiding.search import add_search
 from isomer.pipeline.points import Location
 from isomer.pipeline.selection import open_selection
 from isomer.pipeline.shot_identities import describe_unsure_shots, find_unsure_shots
-from isomer.pipeline.storage.store import Store, load_stream, plan_segmenting
-from isomer.pipeline.storage.stored_edges import StoredEdges
+from isomer.pipeline.store import Store, load_stream, plan_segmenting
 from isomer.pipeline.stream import Stream
 from isomer.runtime import Runtime
 from isomer.storage import Results
+from isomer.storage.stored_edges import StoredEdges
 from isomer.system.prefetch import prefetch
 from isomer.system.progress import show_progress
 from isomer.system.steps import REFINING, SEGMENTING, count_items, plan_frames

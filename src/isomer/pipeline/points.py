@@ -14,7 +14,7 @@ from isomer.objects.video_objects import position_of
 from isomer.options import VideoOptions
 from isomer.options.object_selector import FramePoint, format_point, parse_point, parse_selector, to_fractions
 from isomer.pipeline.hiding.objects import lacks_search, view_results
-from isomer.pipeline.storage.store import finish_tracking, open_session
+from isomer.pipeline.store import finish_tracking, open_session
 from isomer.storage import Results
 from isomer.tracking.prompts import ChosenPoint
 

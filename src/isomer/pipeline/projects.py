@@ -30,10 +30,10 @@ from isomer.objects.video_objects import VideoObjects, label_shape
 from isomer.options import VideoOptions
 from isomer.options.object_selector import list_names, parse_time
 from isomer.options.option_group import get_options
+from isomer.pipeline.migration import back_up_project, migrate_project
 from isomer.pipeline.points import has_points, select_at_points
 from isomer.pipeline.selection import Selection, resolve_selection
-from isomer.pipeline.storage.migration import back_up_project, migrate_project
-from isomer.pipeline.storage.store import finish_tracking, identify_objects, open_session
+from isomer.pipeline.store import finish_tracking, identify_objects, open_session
 from isomer.pipeline.writing import write_results
 from isomer.storage.project import (
     FIXED_OPTIONS,

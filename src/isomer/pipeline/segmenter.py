@@ -17,7 +17,7 @@ from isomer.pipeline.frames.fork_guard import check_process
 from isomer.pipeline.map_task import MapTask
 from isomer.pipeline.outputs import SegmentedFrames, feed_frames, segment_frames
 from isomer.pipeline.points import Location, check_location
-from isomer.pipeline.storage.store import load_stream
+from isomer.pipeline.store import load_stream
 from isomer.runtime import Runtime
 from isomer.weights.metadata import Model
 

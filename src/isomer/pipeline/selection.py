@@ -12,7 +12,7 @@ from isomer.media.reading.sampling import SampledFrames
 from isomer.options import VideoOptions
 from isomer.options.object_selector import FramePoint, format_point, parse_selector
 from isomer.pipeline.points import Location, locate_point, resolve_points, select_at_points, select_chosen
-from isomer.pipeline.storage.store import Store, with_tracker
+from isomer.pipeline.store import Store, with_tracker
 from isomer.pipeline.stream import Stream
 from isomer.storage import Results
 

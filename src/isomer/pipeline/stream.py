@@ -39,7 +39,7 @@ from isomer.pipeline.frames.seeking import SeekingVideo
 from isomer.pipeline.frames.shot_list import ShotList
 from isomer.pipeline.frames.still_frames import settle_maps
 from isomer.pipeline.frames.video_threads import VideoThreads
-from isomer.pipeline.map_task import SHOTS, MapTask
+from isomer.pipeline.map_task import MapTask
 from isomer.pipeline.maps.interpolated_frames import interpolate_frames
 from isomer.pipeline.maps.key_intervals import group_by_key_frame
 from isomer.pipeline.maps.live_frames import follow_live
@@ -51,13 +51,14 @@ from isomer.pipeline.maps.smoothing import smooth
 from isomer.pipeline.maps.tracked_frames import TrackedVideo
 from isomer.pipeline.resuming import skip_to_anchor_before, skip_to_second_anchor
 from isomer.pipeline.stream_networks import StreamNetworks
+from isomer.storage.notes import SHOTS
 from isomer.system.prefetch import prefetch
 from isomer.system.steps import CUTTING, count_items, plan_frames
 from isomer.system.timing import timed, timed_items
 
 if TYPE_CHECKING:
     from isomer.pipeline.frames.checked_frames import AnyFrame, Frames
-    from isomer.pipeline.storage.stored_edges import StoredEdges
+    from isomer.storage.stored_edges import StoredEdges
 
 
 class Stream:

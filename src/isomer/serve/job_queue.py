@@ -13,7 +13,7 @@ from typing import Any, Literal
 
 from isomer.errors import InputError
 from isomer.options import VideoOptions
-from isomer.pipeline.storage.store import open_session
+from isomer.pipeline.store import open_session
 from isomer.serve.editor import Editor
 from isomer.serve.errors import INTERNAL_ERROR, QueueFullError, StorageFullError, report_full_disk
 from isomer.serve.job_store import JobStore

@@ -4,5 +4,5 @@ from pathlib import Path
 
 
 def job_results(folder: Path) -> Path:
-    """Return the folder of a job's `Results`; one of format 1 has none before `isomer.pipeline.storage.migration`."""
+    """Return the folder of a job's `Results`; one of format 1 has none before `isomer.pipeline.migration`."""
     return folder / "masks"

@@ -26,7 +26,7 @@ from isomer.options import SegmenterOptions, VideoOptions
 from isomer.options.option_group import OptionGroup, option
 from isomer.pipeline import segment_video
 from isomer.pipeline.outputs import segment_frames, write_outputs
-from isomer.pipeline.storage.store import load_stream
+from isomer.pipeline.store import load_stream
 from isomer.runtime import create_backend
 from isomer.runtime.machine import processor
 from isomer.system.timing import record_stages, timed

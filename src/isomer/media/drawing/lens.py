@@ -46,16 +46,18 @@ def defocus(image: Pixels, alpha: NDArray[np.uint8], radius: float, aspect: floa
     return np.asarray(cv2.resize(from_root.take(roots.astype(np.int32), mode="clip"), image.shape[1::-1]))
 
 
-def _remove_object(image: Pixels, alpha: NDArray[np.uint8]) -> cv2.typing.MatLike:
+def _remove_object(image: Pixels, alpha: NDArray[np.uint8]) -> Pixels:
     """Return an image in which the nearest colors of the room take the place of an object."""
     size, scale = image.shape[1::-1], max(1, min(image.shape[:2]) / _ROOM_SIDE)
     coarse = round(size[0] / scale), round(size[1] / scale)
     # The mask may end a little within the object.
-    mask = cv2.dilate(cv2.compare(downscale(alpha, size), _FAINT, cv2.CMP_GT), np.ones((3, 3), np.uint8))
+    mask = np.asarray(
+        cv2.dilate((downscale(alpha, size) > _FAINT) * np.uint8(255), np.ones((3, 3), np.uint8)), np.uint8
+    )
     weights = (downscale(mask, coarse) == 0) + np.float32(1e-20)
     sums = spread_colors(np.dstack([downscale(image, coarse), np.ones_like(weights)]) * weights[..., None])
     room = np.rint(sums[..., :-1] / sums[..., -1:]).astype(image.dtype)
-    return cv2.copyTo(image, ~mask, cv2.resize(room, size))
+    return np.asarray(cv2.copyTo(image, ~mask, cv2.resize(room, size)), image.dtype)
 
 
 def _create_disc(radius: float) -> NDArray[np.float32]:

@@ -29,7 +29,7 @@ from isomer.objects.video_objects import VideoObjects
 from isomer.options import VideoOptions
 from isomer.pipeline.hiding.matching import find_counterparts, find_nearest_view
 from isomer.pipeline.hiding.objects import HiddenObjects, lacks_search, view_results
-from isomer.pipeline.storage.store import Store
+from isomer.pipeline.store import Store
 from isomer.runtime import Runtime
 from isomer.runtime.networks.sam2 import load_sam2
 from isomer.storage import Results

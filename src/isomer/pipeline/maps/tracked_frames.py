@@ -16,10 +16,11 @@ from isomer.objects.video_objects import label_shape
 from isomer.pipeline.frames.seeking import SeekingShot, SeekingVideo
 from isomer.pipeline.frames.shot_list import ShotList, Span, split_into_spans
 from isomer.pipeline.frames.video_threads import VideoThreads
-from isomer.pipeline.map_task import IDENTITIES, MapTask
+from isomer.pipeline.map_task import MapTask
 from isomer.pipeline.maps.main_maps import prepare_vote
 from isomer.pipeline.stream_networks import StreamNetworks
 from isomer.runtime.machine import count_workers
+from isomer.storage.notes import IDENTITIES
 from isomer.system.prefetch import Stages
 from isomer.system.steps import FINDING, advance
 from isomer.system.timing import timed, timed_items

@@ -13,7 +13,7 @@ from isomer.objects.corrections import Correction
 from isomer.options import VideoOptions
 from isomer.pipeline.projects import OpenProject
 from isomer.pipeline.sheets.pictures import Grid, Picture, View, find_marked
-from isomer.pipeline.storage.store import open_session
+from isomer.pipeline.store import open_session
 
 
 class MeaningSheet(NamedTuple):

@@ -26,8 +26,8 @@ from isomer.media.drawing.background import Canvas, open_background
 from isomer.media.drawing.titles.title import open_font
 from isomer.media.images.files import is_still_image
 from isomer.options import VideoOptions
-from isomer.pipeline.storage.migration import migrate_job
-from isomer.pipeline.storage.store import Store, load_stream, with_tracker
+from isomer.pipeline.migration import migrate_job
+from isomer.pipeline.store import Store, load_stream, with_tracker
 from isomer.pipeline.stream import Stream
 from isomer.serve.jobs import PROJECT_FILES, RECORD, WORK
 from isomer.serve.options import Limits

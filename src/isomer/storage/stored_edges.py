@@ -22,11 +22,11 @@ from isomer.media.images.decoded import Image
 from isomer.media.matte import Matte, SoftAlpha
 from isomer.objects.tracked_object import MapSequence
 from isomer.options import VideoOptions
-from isomer.pipeline.storage.reuse import MAX_BYTES
-from isomer.pipeline.storage.stored_parts import EDGES
 from isomer.runtime import Runtime
 from isomer.storage import Results
 from isomer.storage.result_files import DAMAGE
+from isomer.storage.reuse import MAX_BYTES
+from isomer.storage.stored_parts import EDGES
 from isomer.system.files import atomic_path
 from isomer.system.zips import open_zip
 

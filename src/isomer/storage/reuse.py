@@ -11,10 +11,10 @@ from isomer.media import Frame
 from isomer.media.reading.pipe import is_input_pipe
 from isomer.media.reading.sampling import SampledFrames
 from isomer.options import SegmenterOptions, VideoOptions
-from isomer.pipeline.storage.inputs import fingerprint_frames, fingerprint_model, fingerprint_program
-from isomer.pipeline.storage.stored_parts import StoredWork
 from isomer.runtime.devices import Runtime, has_gpu_driver
 from isomer.runtime.machine import describe_processor
+from isomer.storage.inputs import fingerprint_frames, fingerprint_model, fingerprint_program
+from isomer.storage.stored_parts import StoredWork
 from isomer.system.cache_folder import cache_folder
 from isomer.system.files import discard, lock_file
 from isomer.system.fingerprint import fingerprint

@@ -26,7 +26,7 @@ from isomer.objects.detection.choice import Choice, Role
 from isomer.objects.detection.detected_objects import DetectedObject, Sighting
 from isomer.options import VideoOptions
 from isomer.pipeline.outputs import feed_frames
-from isomer.pipeline.storage.store import Store
+from isomer.pipeline.store import Store
 from isomer.runtime.networks.detector import Detection
 from isomer.storage import Results
 from isomer.tracking.prompts import ChosenPoint

@@ -35,7 +35,7 @@ from isomer.objects.corrections import Correction
 from isomer.objects.tracked_object import FrameTime, LazyMaps, MapSequence, TrackedObject
 from isomer.objects.video_objects import VideoObjects
 from isomer.options import VideoOptions
-from isomer.pipeline.storage.store import finish_tracking, identify_objects, open_session
+from isomer.pipeline.store import finish_tracking, identify_objects, open_session
 from isomer.storage import Results
 from isomer.storage.job import job_results
 from isomer.storage.project import SUFFIX, Project, default_project_path

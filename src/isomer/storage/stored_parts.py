@@ -3,7 +3,7 @@
 A folder of such work has
 
     0.zip, 48.zip, ...   parts, each named after its first position; the shards of a batch are such parts too
-    shots.note, ...      what else a run needs to go on; see `isomer.pipeline.map_task.Notes`
+    shots.note, ...      what else a run needs to go on; see `isomer.storage.notes.Notes`
     finished.zip         one part with all frames and their objects; it replaces the files above
     edges-0.zip, ...     the edges of the last output; see `stored_edges`
 """
@@ -18,8 +18,8 @@ from pathlib import Path
 from isomer.errors import ArgumentWarning, InputError
 from isomer.flow import ANCHOR_INTERVAL
 from isomer.objects.frame_maps import Beginnings
-from isomer.pipeline.map_task import Notes
 from isomer.storage import Results
+from isomer.storage.notes import Notes
 from isomer.storage.result_files import DAMAGE
 from isomer.system.files import atomic_path, discard, report_write_errors
 from isomer.system.zips import open_zip

@@ -26,15 +26,16 @@ from isomer.objects.tracked_object import FrameTime, objects_in
 from isomer.objects.video_objects import VideoObjects
 from isomer.options import QualityPreset, VideoOptions
 from isomer.pipeline.choosing import choose_objects, read_wish
-from isomer.pipeline.map_task import IDENTITIES, SEARCH, MapTask
+from isomer.pipeline.map_task import MapTask
 from isomer.pipeline.resuming import WARM_UP
-from isomer.pipeline.storage.reuse import compute_key, open_cached_work
-from isomer.pipeline.storage.stored_parts import StoredWork
 from isomer.pipeline.stream import Stream
 from isomer.runtime import Runtime
 from isomer.runtime.networks.detector import load_detector
+from isomer.storage.notes import IDENTITIES, SEARCH
 from isomer.storage.results import Origin, Results
+from isomer.storage.reuse import compute_key, open_cached_work
 from isomer.storage.shots import read_images
+from isomer.storage.stored_parts import StoredWork
 from isomer.system.progress import show_progress
 from isomer.system.steps import CORRECTING, SEARCHING, SEGMENTING, advance, count_items, plan, plan_frames
 from isomer.tracking.prompts import ChosenPoint, Search

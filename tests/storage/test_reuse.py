@@ -25,9 +25,8 @@ from isomer.errors import warn_about_maps
 from isomer.media.reading.sampling import SampledFrames
 from isomer.options import VideoOptions
 from isomer.pipeline import find_objects
-from isomer.pipeline.storage import reuse
-from isomer.pipeline.storage.store import Store
-from isomer.storage import Results
+from isomer.pipeline.store import Store
+from isomer.storage import Results, reuse
 
 OPTIONS = {"tracking": 448, "detail": 0, "edges": "map", "formats": ["probabilities"], "reuse": True}
 
