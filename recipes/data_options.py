@@ -15,14 +15,15 @@ from isomer.recipes.arguments import create_path_parser
 _CALIBRATION = 32  # images that determine the ranges of 8-bit integers
 
 
-def create_parser(docstring: str | None, steps: int, *, has_videos: bool = True) -> argparse.ArgumentParser:
-    """Return the parser of a training, with the options for its data and its length."""
+def create_parser(docstring: str | None, steps: int = 0, *, has_videos: bool = True) -> argparse.ArgumentParser:
+    """Return the parser of a training, with the options for its data, and for its `steps` if it counts any."""
     parser = create_path_parser(docstring)
     parser.add_argument("--images", type=Path, nargs="*", default=[], help="folders with images and masks")
     if has_videos:
         parser.add_argument("--videos", type=Path, nargs="*", default=[], help="datasets of videos with masks")
         parser.add_argument("--exclude", nargs="*", default=[], help="names of sequences to leave out")
-    parser.add_argument("--steps", type=int, default=steps, help="number of steps")
+    if steps:
+        parser.add_argument("--steps", type=int, default=steps, help="number of steps")
     return parser
 
 

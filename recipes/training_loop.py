@@ -1,4 +1,4 @@
-"""The loop that trains the small networks. A stopped training goes on from its last saved state."""
+"""The loop that trains the edge network. A stopped training goes on from its last saved state."""
 
 from collections.abc import Callable, Sequence
 from pathlib import Path

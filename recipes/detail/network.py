@@ -1,17 +1,21 @@
 """Network that adds detail to a rough probability map, on a close-up of the object."""
 
 from itertools import pairwise
+from pathlib import Path
 
 import torch
 import torch.nn.functional as F
 from torch import Tensor, nn
 
+from isomer.model.checkpoint import load_encoder, load_weights
 from isomer.model.encoders.inverted import EfficientNetLite0
+from isomer.model.hidden import hidden_blocks, narrow
+from isomer.objects.filling.detail_inputs import KEY_PLANES
 
 _LAST_BLOCKS = (0, 2, 4, 10, 13)  # of the encoder at strides 2, 4, 8, 16 and 32
 _CHANNELS = (16, 24, 40, 112, 192)  # of their outputs
 _WIDTHS = (8, 24, 48, 64, 96)  # channels of the decoder at these strides
-_FROZEN = 4  # first blocks of the encoder; their gradients would take half of the time of a training
+_UNGUIDED = 4  # first blocks of the encoder, which read only the image
 _GUIDE = 16  # channels that describe the rough map, at stride 4
 _CUES = 4  # see `isomer.flow.motion_cues`
 _MOTION = (16, 32, 48, 64)  # channels that describe them, at strides 4 to 32
@@ -31,6 +35,8 @@ class DetailNetwork(nn.Module):
         self.guide = nn.Conv2d(1, _GUIDE, 6, 4, 1)
         self.guide_evidence = _zero(nn.Conv2d(_EVIDENCE, _GUIDE, 2, 2, bias=False))
         self.guide_share = _zero(nn.Conv2d(1, _GUIDE, 1, bias=False))
+        self.keys = nn.Sequential(nn.Conv2d(KEY_PLANES, 2 * _GUIDE, 2, 2), nn.ReLU())
+        self.keys_to_guide, self.keys_to_motion = (_zero(nn.Conv2d(2 * _GUIDE, _GUIDE, 1)) for _ in range(2))
         self.to_encoder = _zero(nn.Conv2d(_GUIDE, _CHANNELS[2], 4, 2, 1, bias=False))
         self.cues = nn.Sequential(nn.Conv2d(_CUES, _GUIDE, 4, 2, 1, bias=False), nn.BatchNorm2d(_GUIDE))
         self.texture = nn.Conv2d(_CHANNELS[1], _GUIDE, 1)  # where there is none, motion does not show
@@ -49,12 +55,7 @@ class DetailNetwork(nn.Module):
         self.output_share = _zero(nn.Conv2d(1, _EVIDENCE, 1, bias=False))
         self.guide_maps, self.output_sum = _Evidence(), _WeightedSum()  # as layers, so that they can stay in float32
 
-    def freeze(self) -> None:
-        """Exclude the layers whose gradients are slow from training: the first ones, and depthwise convolutions."""
-        for layer in self.stem, self.blocks[:_FROZEN], *(block.get_submodule("depthwise") for block in self.blocks):
-            layer.requires_grad_(False)
-
-    def forward(self, image: Tensor, rough: Tensor, cues: Tensor, last: Tensor, share: Tensor) -> Tensor:
+    def forward(self, image: Tensor, rough: Tensor, cues: Tensor, last: Tensor, keys: Tensor, share: Tensor) -> Tensor:
         """Return logits [B, H / 2, W / 2] for RGB images, uint8 [B, H, W, 3], and probabilities [B, H, W].
 
         Args:
@@ -63,16 +64,19 @@ class DetailNetwork(nn.Module):
             cues: Motion cues, uint8 [B, H / 2, W / 2, 4].
             last: Result for another frame, moved along the flow, [B, H / 2, W / 2]: 1 is the object, -1 the background
                 and 0 unknown.
+            keys: The key frames around each frame, [B, KEY_PLANES, H / 2, W / 2]; 0 if it has none.
             share: Area of each close-up as a fraction of its frame, [B]. The rough map of a large one is more exact.
         """
         evidence, share = self.guide_maps(rough, last), share[:, None, None, None]
-        guide = F.relu(self.guide(4 * rough[:, None] - 2) + self.guide_evidence(evidence) + self.guide_share(share))
+        keys = self.keys(keys)
+        guide = self.guide(4 * rough[:, None] - 2) + self.guide_evidence(evidence) + self.guide_share(share)
+        guide = F.relu(guide + self.keys_to_guide(keys))
         outputs = [F.relu6(self.stem((image.permute(0, 3, 1, 2).float() - 127) / 128))]
-        for block in self.blocks[:_FROZEN]:
+        for block in self.blocks[:_UNGUIDED]:
             outputs.append(block(outputs[-1]))
-        motion = self._encode_motion(cues, guide, outputs[1 + _LAST_BLOCKS[1]])
+        motion = self._encode_motion(cues, keys, guide, outputs[1 + _LAST_BLOCKS[1]])
         outputs[-1] = outputs[-1] + self.to_encoder(guide) + self.motion_to_encoder(motion[1])
-        for block in self.blocks[_FROZEN:]:
+        for block in self.blocks[_UNGUIDED:]:
             outputs.append(block(outputs[-1]))
         maps = [lateral(outputs[1 + last]) for lateral, last in zip(self.lateral, _LAST_BLOCKS, strict=True)]
         for level, x in enumerate(motion):
@@ -84,8 +88,12 @@ class DetailNetwork(nn.Module):
         )
         return logits
 
-    def _encode_motion(self, cues: Tensor, guide: Tensor, features: Tensor) -> list[Tensor]:
-        x = self.cues(cues.permute(0, 3, 1, 2).float() / 128) + 0.05 * self.texture(features)
+    def _encode_motion(self, cues: Tensor, keys: Tensor, guide: Tensor, features: Tensor) -> list[Tensor]:
+        x = (
+            self.cues(cues.permute(0, 3, 1, 2).float() / 128)
+            + 0.05 * self.texture(features)
+            + self.keys_to_motion(keys)
+        )
         maps = [torch.cat([F.relu(x), guide], 1)]
         for layer in self.motion:
             maps.append(F.relu(layer(maps[-1])))
@@ -98,6 +106,25 @@ class DetailNetwork(nn.Module):
             x = maps[level] + F.interpolate(self.narrow[level](outputs[-1]), scale_factor=2, mode="bilinear")
             outputs.append(F.relu(x + self.mix[level](F.relu(x))))
         return outputs[-2:]
+
+
+def load_detail_network(weights: Path | None, encoder_weights: Path | None = None) -> DetailNetwork:
+    """Return the network of a file, or a new one with ImageNet weights in its encoder.
+
+    The file may be pruned, or of an earlier release: the layers that it lacks change nothing at first.
+    """
+    encoder = EfficientNetLite0()
+    if encoder_weights:
+        load_encoder(encoder, encoder_weights)
+    network = DetailNetwork(encoder).eval()
+
+    def fit(state: dict[str, Tensor]) -> dict[str, Tensor]:
+        narrow(network, {name: len(state[f"{name}.expand.bias"]) for name in hidden_blocks(network)})
+        return {name: state.get(name, values) for name, values in network.state_dict().items()}
+
+    if weights:
+        load_weights(network, weights, "the weights of a detail network", fit)
+    return network
 
 
 class _Evidence(nn.Module):

@@ -2,142 +2,123 @@
 
     python -m recipes.detail.train detail.safetensors --init WEIGHTS --images FOLDER ... --videos DATASET ...
 
-Folders of images have `images` and `masks`. A run that was stopped goes on from `detail.state`, also with more steps.
-At the end the files for the package are written beside the weights. It needs the extras `train`, `export` and `int8`.
+Folders of images have `images`, `masks` and, from `rough_maps.py`, perhaps `rough`. Videos have a mask in every frame;
+see `teacher.py`. `convert.py` makes the files for the package of the result.
 """
 
-from collections.abc import Sequence
+import argparse
+from collections.abc import Mapping
+from concurrent.futures import ThreadPoolExecutor
+from functools import partial
 from pathlib import Path
-from typing import Any
 
-import numpy as np
 import torch
 import torch.nn.functional as F
-from numpy.typing import NDArray
 from torch import Tensor
 
-from isomer.datasets.masks import read_image_mask
-from isomer.flow.warp import resize_map
-from isomer.media.images.files import read_image
-from isomer.media.images.resize import downscale
-from isomer.model.checkpoint import load_encoder, load_weights
-from isomer.model.encoders.inverted import EfficientNetLite0
-from isomer.model.hidden import hidden_blocks, narrow
-from isomer.pipeline import Segmenter
+from isomer.datasets.masks import read_image_with_mask
+from isomer.media.images.files import read_gray, read_image
 from isomer.recipes.arguments import run_recipe
 from isomer.system.process_settings import keep_freed_memory
-from isomer.training.loss import segmentation_loss
-from isomer.training.pruning import prune_blocks
-from isomer.weights import DEFAULT_MODEL
 from recipes.data_options import create_parser, list_images, list_videos
-from recipes.detail.convert import export_detail
-from recipes.detail.network import DetailNetwork
-from recipes.detail.rough_maps import Example, ImagePredictor, predict_video
-from recipes.detail.samples import CloseUpSampler, DetailSample, simulate_last
-from recipes.training_loop import ParameterGroup, Schedule, train_network
+from recipes.detail.loop import Trainer, add_training_options, train
+from recipes.detail.network import DetailNetwork, load_detail_network
+from recipes.detail.rough_maps import locate_rough_map
+from recipes.detail.sample_pool import SamplePool
+from recipes.detail.samples import CloseUpSampler
+from recipes.detail.shots import Photo
+from recipes.training_loop import ParameterGroup
 
-_BATCH = 8
-_ENCODER_RATE, _RATE = 6e-5, 1e-3
-_DECAY = 0.3  # last fraction of the steps, in which the rates fall to 0 and the samples are larger
-_SIDES = (192, 224)  # of the samples before and in the decay
-_EARLIER = 128  # side at which the network runs on the frame before; more would take a third of the time
-_CALIBRATION = 64  # samples that determine the ranges of 8-bit integers
-_PRUNING = 400  # samples that determine which hidden channels are pruned
-_SAVE_EVERY = 100  # steps
-
-
-def train(network: DetailNetwork, sampler: CloseUpSampler, steps: int, weights: Path, seed: int = 0) -> DetailNetwork:
-    """Train and return the moving average of the network, which is written with the state of the training."""
-    network.freeze()
-    schedule = Schedule(steps, _DECAY, max_gradient=2.0, average=0.995, save_every=_SAVE_EVERY)
-
-    def compute_loss(step: int, average: DetailNetwork) -> Tensor:
-        rng, is_decay = np.random.default_rng([step, seed]), schedule.remaining(step) < 1
-        samples = [sampler(rng, _SIDES[is_decay]) for _ in range(_BATCH)]
-        return _compute_loss(network, samples, to_inputs(samples, average, rng))
-
-    rest = [parameter for name, parameter in network.named_parameters() if not name.startswith("blocks.")]
-    groups = ParameterGroup(list(network.blocks.parameters()), _ENCODER_RATE), ParameterGroup(rest, _RATE)
-    return train_network(network, groups, compute_loss, schedule, weights)
+_BATCH = 6
+_KEY_RATE, _RATE = 4e-3, 3e-4  # of the layers that read the key frames, and of the others
+_OUTLINE_WEIGHT = 3  # that a pixel on the outline has more than others
+_PATCH_WEIGHT = (
+    3  # that a pixel in a wrong patch has more: people see a missing hand, and no outline that is a pixel off
+)
+_MIN_AREA = 200  # pixels of an object
 
 
-def _compute_loss(network: DetailNetwork, samples: Sequence[DetailSample], inputs: dict[str, NDArray[Any]]) -> Tensor:
-    mask = torch.from_numpy(np.stack([sample.present.mask for sample in samples]))
-    logits = F.interpolate(network(*map(torch.from_numpy, inputs.values()))[:, None], scale_factor=2, mode="bilinear")
-    return segmentation_loss(logits, mask[:, None] / 255, torch.ones_like(logits), boundary=4.0, window=11)
+def create_trainer(network: DetailNetwork, weights: Path, pool: SamplePool, batch: int = _BATCH) -> Trainer:
+    """Return the trainer of a network on a pool of `CloseUpSampler`'s samples."""
+    for encoder in network.stem, network.blocks:  # its gradients would take most of the time
+        encoder.requires_grad_(False)
+
+    def compute_batch_loss() -> Tensor:
+        rows = torch.randint(pool.size, (batch,))
+        samples = _augment({name: tensor[rows] for name, tensor in pool.tensors.items()})
+        return compute_loss(network(**to_inputs(samples)), samples["mask"] / 255)
+
+    keys = [parameter for name, parameter in network.named_parameters() if name.startswith("keys")]
+    rest = [parameter for name, parameter in network.named_parameters() if not name.startswith("keys")]
+    return Trainer(network, [ParameterGroup(keys, _KEY_RATE), ParameterGroup(rest, _RATE)], compute_batch_loss, weights)
 
 
-def to_inputs(
-    samples: Sequence[DetailSample], network: DetailNetwork, rng: np.random.Generator
-) -> dict[str, NDArray[Any]]:
-    """Return the inputs for a batch, by name; `last` is carried, or this network's result for the frame before."""
-    side = len(samples[0].present.image)
-    half = side // 2, side // 2
-    last = {n: resize_map(sample.carried, *half) for n, sample in enumerate(samples) if sample.carried is not None}
-    if earlier := {n: sample.earlier for n, sample in enumerate(samples) if n not in last}:
-        with torch.no_grad():
-            logits = network(*map(torch.from_numpy, _stack([*earlier.values()], min(_EARLIER, side)).values()))
-        for (n, example), result in zip(earlier.items(), logits.sigmoid().numpy(), strict=True):
-            last[n] = simulate_last(rng, resize_map(result, *half), example.mask)
-    return _stack([sample.present for sample in samples], side) | {"last": np.stack([last[n] for n in sorted(last)])}
-
-
-def _stack(examples: Sequence[Example], side: int) -> dict[str, NDArray[Any]]:
-    """Return the inputs at a size, with nothing known of the frame before."""
-    images, _, roughs, cues, shares = zip(*examples, strict=True)
+def to_inputs(samples: Mapping[str, Tensor]) -> dict[str, Tensor]:
+    """Return the network's inputs for some samples."""
     return {
-        "image": np.stack([downscale(image, (side, side)) for image in images]),
-        "rough": np.stack([downscale(rough, (side, side)) for rough in roughs]) / np.float32(255),
-        "cues": np.stack([downscale(plane, (side // 2, side // 2)) for plane in cues]),
-        "last": np.zeros((len(examples), side // 2, side // 2), np.float32),
-        "share": np.array(shares, np.float32),
+        "image": samples["image"],
+        "rough": samples["rough"] / 255,
+        "cues": samples["cues"],
+        "last": samples["last"] / 127,
+        "keys": samples["keys"] / 127,
+        "share": samples["share"],
     }
 
 
-def create_network(weights: Path | None, encoder_weights: Path | None = None) -> DetailNetwork:
-    """Return the network of a file, which may be pruned, or a new one with ImageNet weights in its encoder."""
-    encoder = EfficientNetLite0()
-    if encoder_weights:
-        load_encoder(encoder, encoder_weights)
-    network = DetailNetwork(encoder).eval()
+def _augment(samples: dict[str, Tensor]) -> dict[str, Tensor]:
+    """Return samples in other colors, and half of them mirrored, because each is used several times."""
+    image = samples["image"] / 255
 
-    def fit_to_pruned(state: dict[str, Tensor]) -> dict[str, Tensor]:
-        narrow(network, {name: len(state[f"{name}.expand.bias"]) for name in hidden_blocks(network)})
-        return state
+    def normal(deviation: float, channels: int = 1) -> Tensor:
+        return deviation * torch.randn(len(image), 1, 1, channels)
 
-    if weights:
-        load_weights(network, weights, "the weights of a detail network", fit_to_pruned)
-    return network
+    image = torch.where(normal(1) > 1.3, image.roll(1, 3), image)
+    image = torch.lerp(image.mean(3, keepdim=True), image, normal(0.25).exp())
+    image = image.clamp(0, 1) ** normal(0.2).exp() * (normal(0.12) + normal(0.05, 3)).exp() + normal(0.03)
+    samples["image"] = (255 * image).clamp(0, 255).byte()
+    for name, axis in {"image": 2, "rough": 2, "cues": 2, "last": 2, "keys": 3, "mask": 2}.items():
+        samples[name][::2] = samples[name][::2].flip(axis)
+    return samples
+
+
+def compute_loss(logits: Tensor, mask: Tensor) -> Tensor:
+    """Return the weighted cross-entropy and soft IoU of logits [B, n, n] for masks [B, 2 n, 2 n] in [0, 1]."""
+    target, logits = F.avg_pool2d(mask[:, None], 2), logits[:, None]
+    probability = logits.sigmoid()
+    is_outline = (F.avg_pool2d(target, 5, 1, 2, count_include_pad=False) - target).abs()
+    is_patch = F.avg_pool2d((probability.detach() - target).abs(), 5, 1, 2)
+    weight = 1 + _OUTLINE_WEIGHT * is_outline + _PATCH_WEIGHT * is_patch**2
+    cross_entropy = (weight * F.binary_cross_entropy_with_logits(logits, target, reduction="none")).mean()
+    intersection = (weight * probability * target).sum((1, 2, 3))
+    union = (weight * (probability + target)).sum((1, 2, 3)) - intersection
+    return cross_entropy + (1 - (intersection + 1) / (union + 1)).mean()
+
+
+def create_sampler(parser: argparse.ArgumentParser, arguments: argparse.Namespace) -> CloseUpSampler:
+    """Return the sampler of `--images` and `--videos`."""
+    with ThreadPoolExecutor() as threads:
+        photos = list(threads.map(_read_photo, list_images(parser, arguments)))
+    clips = [[Photo(read_image(path), video.mask(path)) for path in video.frames] for video in list_videos(arguments)]
+    return CloseUpSampler([photo for photo in photos if (photo.mask > 127).sum() >= _MIN_AREA], clips)
+
+
+def _read_photo(files: tuple[Path, Path]) -> Photo:
+    rough_file = locate_rough_map(files[1])
+    return Photo(*read_image_with_mask(*files), read_gray(rough_file) if rough_file.exists() else None)
 
 
 def main() -> None:
-    """Predict the rough maps, train and convert."""
-    parser = create_parser(__doc__, steps=13_500)
-    parser.add_argument("weights", type=Path, help="output file, .safetensors")
-    parser.add_argument("--init", type=Path, help="weights to start from, such as checkpoints/free_detail.safetensors")
-    parser.add_argument("--seed", type=int, default=0, help="give another with --init, or the old samples come again")
-    parser.add_argument("--prune", type=float, metavar="TOLERANCE", help="prune them first, as isomer prune does")
+    """Train."""
+    parser = create_parser(__doc__)
+    add_training_options(parser)
     parser.add_argument("--encoder-weights", type=Path, help="ImageNet weights of EfficientNet-Lite0 to start from")
-    parser.add_argument("--model", default=DEFAULT_MODEL, help="main network for the rough maps")
     arguments = parser.parse_args()
-    files, videos = list_images(parser, arguments), list_videos(arguments)
+    sampler = create_sampler(parser, arguments)
     if not (arguments.init or arguments.encoder_weights):
         parser.error("give --init, or --encoder-weights for a new network")
     keep_freed_memory()
-    torch.manual_seed(0)
-    network, rng = create_network(arguments.init, arguments.encoder_weights), np.random.default_rng(0)
-    predict = ImagePredictor(rng, arguments.model)
-    images = [predict(read_image(image), read_image_mask(mask)) for image, mask in files]
-    # The networks were trained on these videos; at small sizes they make about the errors that they make on others.
-    weak = Segmenter(arguments.model, size=192, tracking=0, detail=0, edges="map")
-    frames = [frame for video in videos for frame in predict_video(video, weak, rng)]
-    sampler = CloseUpSampler(images, frames)
-    inputs = [to_inputs([sampler(rng, _SIDES[-1])], network, rng) for _ in range(_PRUNING)]
-    if arguments.prune:
-        tensors = (list(map(torch.from_numpy, arrays.values())) for arrays in inputs)
-        prune_blocks(network, hidden_blocks(network), tensors, arguments.prune)
-    network = train(network, sampler, arguments.steps, arguments.weights, arguments.seed)
-    export_detail(network, inputs[:_CALIBRATION], arguments.weights.parent)
+    network = load_detail_network(arguments.init, arguments.encoder_weights)
+    train(sampler, partial(create_trainer, network, arguments.weights), arguments)
 
 
 if __name__ == "__main__":

@@ -6,7 +6,7 @@ import cv2
 import numpy as np
 from numpy.typing import NDArray
 
-from isomer.training.simulated_motion import smooth_noise
+from recipes.noise import smooth_noise
 
 Values = NDArray[np.float32]
 

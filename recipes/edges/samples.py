@@ -10,8 +10,8 @@ from isomer.flow.warp import warp_backward
 from isomer.masks import probability_from_uint8
 from isomer.runtime.networks.edges import TILE, compute_trust
 from isomer.runtime.networks.hair import UNKNOWN_HAIR
-from isomer.training.simulated_motion import smooth_noise
 from recipes.edges.hair import Values
+from recipes.noise import smooth_noise
 
 
 class MapErrors(NamedTuple):

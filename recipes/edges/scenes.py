@@ -13,11 +13,11 @@ from isomer.flow.warp import pixel_grid, warp_backward
 from isomer.masks import iou, probability_to_uint8
 from isomer.media.images.decoded import as_decoded
 from isomer.training.augmentation import compress_jpeg
-from isomer.training.simulated_motion import smooth_noise
 from recipes.edges.hair import Values, add_hair
 from recipes.edges.photographs import LabelledPhoto
 from recipes.edges.ropes import draw_ropes
 from recipes.edges.rough_maps import MapScene
+from recipes.noise import smooth_noise
 
 SIDE = 384
 """Side of a scene in pixels."""

@@ -15,6 +15,7 @@ from isomer.flow.key_frames import CALM_DISTANCE
 from isomer.flow.warp import resize_map, warp_backward, warp_flow
 from isomer.masks import Mask
 from isomer.media import Frame
+from isomer.media.images.decoded import DecodedImage
 
 _MIN_SHORT_SIDE, _MAX_SHORT_SIDE = 192, 256
 """Limits of the short side of the images on which the flow is estimated, in pixels."""
@@ -55,12 +56,14 @@ class IntermediateFrame(NamedTuple):
         position: Position in time between the key frames, in (0, 1).
         to_before: Correspondence to the key frame before.
         to_after: Correspondence to the key frame after.
+        key_images: Images of both key frames, if they are at hand.
     """
 
     frame: Frame
     position: float
     to_before: Correspondence
     to_after: Correspondence
+    key_images: Sequence[DecodedImage] = ()
 
     def measure_reliability(self) -> NDArray[np.float32]:
         """Return the confidence of the flow to the better key frame, averaged over a few pixels."""

@@ -70,7 +70,8 @@ class FrameWindow(ABC):
 
     def between(self, start: int, position: int, end: int) -> IntermediateFrame:
         """Return a frame with its flow to an earlier and to a later one."""
-        return self.match(start, end).between[position - start - 1]
+        between = self.match(start, end).between[position - start - 1]
+        return between._replace(key_images=[self.frame(start).decoded, self.frame(end).decoded])
 
     def link(self, position: int, other: int) -> Correspondence:
         """Return the correspondence from a frame to another one, earlier or later."""

@@ -59,7 +59,8 @@ class Interpolator:
     """
 
     def __init__(self, between: IntermediateFrame, shape: tuple[int, ...], window: Window = WHOLE) -> None:
-        self.between, self.window, self._shape, (_, position, *links) = between, window, shape, between
+        self.between, self.window, self._shape = between, window, shape
+        position, links = between.position, (between.to_before, between.to_after)
         self._sources = [locate_sources(link.flow, shape, window) for link in links]
         weight_before = np.float32(1 - position) * (links[0].confidence + _MIN_CONFIDENCE)
         weight_after = np.float32(position) * (links[1].confidence + _MIN_CONFIDENCE)

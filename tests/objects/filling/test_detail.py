@@ -10,6 +10,7 @@ from isomer.datasets.synthetic.car_scene import draw_scene
 from isomer.flow.correspondence import Correspondence
 from isomer.objects.filling.close_ups import find_close_ups
 from isomer.objects.filling.detail import DetailRefiner
+from isomer.objects.filling.detail_inputs import KnownMap
 from isomer.runtime import Runtime
 
 
@@ -72,7 +73,9 @@ def test_the_last_result_is_read_along_the_flow_where_that_is_reliable(refiner):
     last, flow = draw_figures(340)[1].astype(np.float32), np.full((120, 320, 2), (20, 0), np.float32)
 
     def refine(flow, confidence):
-        return refiner(image, rough, known=[(last, Correspondence(flow, np.full((120, 320), confidence, np.float32)))])
+        return refiner(
+            image, rough, known=[KnownMap(last, Correspondence(flow, np.full((120, 320), confidence, np.float32)))]
+        )
 
     alone = refiner(image, rough)
     assert np.array_equal(refine(flow, 0), alone)

@@ -8,7 +8,8 @@ from isomer.flow.frame_window import FrameWindow
 from isomer.flow.interpolation import Interpolator
 from isomer.flow.warp import locate_sources, look_up, resize_map
 from isomer.masks import Probability, find_outline
-from isomer.objects.filling.detail import DetailRefiner, KnownMap
+from isomer.objects.filling.detail import DetailRefiner
+from isomer.objects.filling.detail_inputs import KnownMap
 from isomer.objects.filling.filler import Detail, PreviousFrame
 from isomer.system.timing import timed
 
@@ -56,7 +57,9 @@ class NetworkDetail(Detail):
         if previous is None:
             return self._refine(interpolator.between, interpolator.paste(rough), before, after)
         link = previous.estimate_link()
-        detailed = self._refine(interpolator.between, interpolator.paste(rough), before, after, (previous.drawn, link))
+        detailed = self._refine(
+            interpolator.between, interpolator.paste(rough), before, after, KnownMap(previous.drawn, link)
+        )
         steady = _hold_steady(detailed, previous.drawn, link, interpolator)
         return interpolator.paste(rough + doubt * (steady - rough))
 
@@ -64,9 +67,10 @@ class NetworkDetail(Detail):
     def _refine(
         self, between: IntermediateFrame, rough: Probability, before: Probability, after: Probability, *more: KnownMap
     ) -> Probability:
-        frame, _, *links = between
-        known = [*zip((before, after), links, strict=True), *more]
-        return resize_map(self._refiner(frame.decoded, rough, links, known), *rough.shape)
+        links, size = (between.to_before, between.to_after), before.shape[::-1]
+        pictures = [image.sample(size) for image in between.key_images] or [None, None]
+        known = [KnownMap(*parts) for parts in zip((before, after), links, pictures, strict=True)]
+        return resize_map(self._refiner(between.frame.decoded, rough, links, [*known, *more]), *rough.shape)
 
 
 def _hold_steady(

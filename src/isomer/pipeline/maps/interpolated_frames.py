@@ -1,13 +1,16 @@
 """The maps of all frames without the tracker: those of the key frames, interpolated and with detail."""
 
+from collections import deque
 from collections.abc import Callable, Iterable, Iterator, Sequence
 
 from isomer.flow.correspondence import IntermediateFrames
 from isomer.flow.warp import resize_map
 from isomer.masks import Probability, probability_to_uint8
 from isomer.media import Frame
+from isomer.media.images.decoded import DecodedImage, as_decoded
 from isomer.objects.faint_objects import add_faint_objects
-from isomer.objects.filling.detail import DetailRefiner, KnownMap
+from isomer.objects.filling.detail import DetailRefiner
+from isomer.objects.filling.detail_inputs import KnownMap
 from isomer.objects.filling.filler import FilledFrame, fill_frame
 from isomer.objects.filling.frame_detail import NetworkDetail
 from isomer.objects.frame_maps import FrameMaps
@@ -39,6 +42,7 @@ def interpolate_frames(
         has_faint_bystanders: Whether the maps have only a trace of them.
     """
     before: _Layers = []
+    key_images: deque[DecodedImage] = deque(maxlen=2)  # small ones
     for key_frame, probability in key_frames:
         frame = fetch(key_frame.frame)
         main = keep_main_object(probability)
@@ -47,8 +51,9 @@ def interpolate_frames(
             everything = add_faint_objects(probability) if has_faint_bystanders else probability
             if everything is not main:
                 after.append(_draw_key_frame(key_frame, frame, everything, before[-1] if before else None, refiner))
+        key_images.append(as_decoded(frame.decoded.sample(after[0].united.shape[::-1])))
         if key_frame.interval and key_frame.distance > 1:
-            yield from _fill_interval(key_frame.interval.between, before, after, refiner, fetch)
+            yield from _fill_interval(key_frame.interval.between, before, after, [*key_images], refiner, fetch)
         yield _to_frame_maps(frame, after, key_frame.starts_shot)
         before = after
         del key_frame, frame  # they may be large
@@ -64,12 +69,17 @@ def _draw_key_frame(
     if key_frame.interval:
         neighbors.append(key_frame.interval.backward)
         if before and not key_frame.is_anchor:  # a shard may begin at an anchor
-            known.append((before.united, key_frame.interval.backward))
+            known.append(KnownMap(before.united, key_frame.interval.backward))
     return FilledFrame(refiner(frame.decoded, rough, neighbors, known), {}, key_frame.hair)
 
 
 def _fill_interval(
-    frames: IntermediateFrames, before: _Layers, after: _Layers, refiner: DetailRefiner, fetch: Callable[[Frame], Frame]
+    frames: IntermediateFrames,
+    before: _Layers,
+    after: _Layers,
+    key_images: Sequence[DecodedImage],
+    refiner: DetailRefiner,
+    fetch: Callable[[Frame], Frame],
 ) -> Iterator[FrameMaps]:
     """Yield the maps of the frames between two key frames."""
     detail = NetworkDetail(refiner, key_weight=0)
@@ -80,7 +90,7 @@ def _fill_interval(
     for number in range(len(frames)):
         with timed("interpolation"):
             between = frames.take(number)
-            between = between._replace(frame=fetch(between.frame))
+            between = between._replace(frame=fetch(between.frame), key_images=key_images)
             layers = [fill_frame(between, first, last, detail) for first, last in ends]
         yield _to_frame_maps(between.frame, layers)
         del between  # its frame may be large

@@ -10,7 +10,7 @@ from isomer.flow import ANCHOR_INTERVAL
 from isomer.flow.frame_window import FrameWindow
 from isomer.masks import Probability, probability_to_uint8
 from isomer.objects.faint_objects import add_all_traces, add_faint_objects, add_twins
-from isomer.objects.filling.detail import KnownMap
+from isomer.objects.filling.detail_inputs import KnownMap
 from isomer.objects.frame_maps import FrameMaps
 from isomer.objects.main_object import keep_main_object
 from isomer.pipeline.map_task import MapTask
@@ -93,7 +93,7 @@ class LivePredictor:
         neighbors = [request.backward] if request.backward else []
         known: list[KnownMap] = []
         if to_remembered and self._last_map is not None:
-            known.append((self._last_map, to_remembered))
+            known.append(KnownMap(self._last_map, to_remembered))
         self._last_map = networks.detail(request.frame.decoded, self._choose_objects(rough), neighbors, known)
         return self._last_map
 
