@@ -65,8 +65,8 @@ FLOORS = {
         },
         "reuse": {"second": 40},
         "steady": {"unsteady": 3},  # half of the videos of 0.7.0
-        "clicks": {"J": 86, "flawed": 37, "harmed": 0.3, "worse": 5},
-        "painting": {"J": 88, "flawed": 27, "harmed": 0.2, "worse": 5},
+        "clicks": {"J": 86, "flawed": 37, "harmed": 0.3, "worse": 5, "gaps": 0},
+        "painting": {"J": 88, "flawed": 27, "harmed": 0.2, "worse": 5, "gaps": 0},
     },
     "best": {
         "whole": {"J": 94.8, "flawed": 9, "pops": 2.0, "held": 85},
@@ -89,7 +89,7 @@ TIME_LIMITS = {quality: {"whole": 1.0, "presenter": 1.0} for quality in QUALITIE
 _FURTHER_OPTIONS = {("best", "alpha"): ["--edges", "matte"]}  # by quality and set
 _HIGHER_IS_BETTER = ("J", "J&F", "held")
 _TOLERANCE = 0.5  # points
-_OTHER_TOLERANCES = {"flawed": 3.0, "held": 3.0, "harmed": 0.0, "worse": 0.0, "unsteady": 0.0, "lag": 0.0}
+_OTHER_TOLERANCES = {"flawed": 3.0, "held": 3.0, "harmed": 0.0, "worse": 0.0, "gaps": 0.0, "unsteady": 0.0, "lag": 0.0}
 _PEOPLE = "talk-", "body-", "group-"  # how the names of the videos for fringe begin
 _PRESENTER_FRAMES, _PRESENTER_PAIRS = 288, 3
 _PATHS = {

@@ -35,6 +35,13 @@ def test_a_click_on_the_wall_inside_a_thing_removes_only_the_wall(color_sam):
     assert meanings[0][(labels == 2) & ~is_wall].mean() < 0.1
 
 
+def test_a_click_on_a_post_that_has_the_color_of_a_person_leaves_the_person():
+    image, labels = np.full((HEIGHT, WIDTH, 3), 200, np.uint8), np.zeros((HEIGHT, WIDTH), np.uint8)
+    image[20:170, 100:130], labels[20:170, 100:130] = 40, 1
+    image[20:170, 130:140], labels[20:170, 130:140] = 44, 1
+    assert Session([image], store_labels([labels])).click(0, 131, 90, remove=True)[labels > 0].mean() > 0.6
+
+
 @pytest.mark.parametrize(("width", "has_arm"), [(150, True), (96, False)], ids=["around it", "beside it"])
 def test_a_box_keeps_a_small_part_that_the_tracker_overlooks_if_it_encloses_that(width, has_arm):
     body, arm = MovingBox(RED, (90, 140), lambda n: (60, 20 + 3 * n)), MovingBox(BLUE, (40, 16), lambda n: (150, 60))

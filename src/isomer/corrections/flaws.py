@@ -45,10 +45,18 @@ class Traits(NamedTuple):
     has_gap: float  # whether the click is on the background that shows through it
     smallness: float  # square of the logarithm of its area in `_USUAL_AREA`, if it is smaller
     doubtful_size: float  # that logarithm if it is larger, times the fraction of its outline that is no edge
+    loss: float  # fraction of the mask that it removes
 
 
 WEIGHTS = Traits(
-    centrality=7.1, edge=2.4, is_attached=0.9, is_cut_off=-1.0, has_gap=-1.3, smallness=-0.6, doubtful_size=-2.1
+    centrality=6.9,
+    edge=2.5,
+    is_attached=1.0,
+    is_cut_off=-1.0,
+    has_gap=-1.3,
+    smallness=-0.6,
+    doubtful_size=-2.0,
+    loss=-1.7,
 )
 
 
@@ -143,6 +151,7 @@ class FlawSearch:
             has_gap=not self._adds and is_gap(self._distances[part], flaw, ~self._shown[part]),
             smallness=min(size, 0) ** 2,
             doubtful_size=max(size, 0) * (1 - edge),
+            loss=coverage(mask, self._shown),
         )
         return Proposal(mask, traits, is_color)
 

@@ -17,7 +17,7 @@ from isomer.flow import DISFlow
 from isomer.flow.cuts import is_repeated
 from isomer.flow.warp import locate_sources, look_up
 from isomer.masks import Logits, Mask, Probability, iou, touched_regions
-from isomer.objects.geometry import coverage
+from isomer.objects.geometry import coverage, remove_thin
 from isomer.tracking.close_up import CloseUp
 
 _MAX_DENIAL = 4.0  # logit up to which SAM 2 counts against a pixel that has not changed
@@ -31,7 +31,8 @@ _MIN_AREA = 40  # pixels from which on a flaw counts, however large it was there
 _MIN_VISIBLE = 9  # pixels of a flaw from which on mending it can be seen
 _SAME_SHAPE = 0.5  # IoU with the thing from which on a stroke keeps its shape
 _MAX_DOUBTS = 3  # frames in a row with a flaw that is not recognized, at which it has ended
-_PATIENCE = 8  # frames in a row without the flaw at which it has ended; as many wait in doubt
+_PATIENCE = 5  # frames in a row without the flaw at which it has ended
+_MAX_WAITING = 24  # frames in doubt that are kept, if following goes on regardless
 
 
 class StoredFrame(NamedTuple):
@@ -57,7 +58,7 @@ class _Trail(NamedTuple):
 
     image: NDArray[np.uint8]
     place: Mask  # where the flaw is, or would be
-    belief: Probability  # that a pixel shows what the last frame with the flaw had in it
+    belief: Probability  # that a pixel shows what the last frame with the flaw had in it, or rightly beside it
     marked: Mask  # where the marked pixels have moved
     memories: Memories
 
@@ -126,7 +127,7 @@ class FlawFollower:
             if frame.mends:
                 self._look_back(waiting, trail)
             waiting.append(frame)
-            waiting_count = int(frame.is_in_doubt) if frame.mends else _PATIENCE
+            waiting_count = int(frame.is_in_doubt) if frame.mends else _MAX_WAITING
             while len(waiting) > waiting_count:
                 yield _finish(waiting.pop(0))
         yield from map(_finish, waiting)
@@ -153,10 +154,11 @@ class FlawFollower:
         at_rest = mark.find_at_rest(arrival.image)
         if partner:
             at_rest = np.maximum(at_rest, partner.find_at_rest(arrival.image))
-        if at_rest.sum() > max(self._area / 2, 2 * arrival.belief.sum()):  # something has passed it, and taken the flow
+        if at_rest.sum() > max(self._area / 2, 2 * arrival.belief[arrival.place].sum()):
+            # Something has passed it, and taken the flow along.
             arrival = arrival._replace(place=at_rest > 0)
         place, close_up = arrival.place, mark.look(position, arrival.place)
-        known = _MARK_WEIGHT * at_rest + _BEFORE_WEIGHT * arrival.belief
+        known = np.asarray(_MARK_WEIGHT * at_rest + _BEFORE_WEIGHT * arrival.belief, np.float32)
         frame = _Frame(position, stored, close_up, arrival, known, np.zeros_like(place))
         thing, evidence = self._weigh(frame, [arrival.memories, partner.memories if partner else Memories()], place)
 
@@ -164,7 +166,7 @@ class FlawFollower:
         shape = self._rigid.find(arrival.image) if self._rigid else None
         if shape is not None and iou(shape > 0.5, thing > 0) > _SAME_SHAPE:
             frame.shape, place = shape, shape > 0.5
-            found = place & select_touching(place & stored.changeable, place, stored.mask, rim=1).any()
+            found = place & bool(select_touching(place & stored.changeable, place, stored.mask, rim=1).any())
         else:
             found = self._find(frame, evidence, place)
         frame.flaw = found | self._sweep(arrival.marked & (evidence > 0), stored)
@@ -172,13 +174,14 @@ class FlawFollower:
 
         trail, memories = arrival, arrival.memories
         if found.any():
-            frame.is_recognized = (
-                frame.shape is not None or (thing + 2 * _MARK_WEIGHT * at_rest)[found].mean() > _RECOGNIZED
-            )
+            likeness = float(thing[found].mean() + 2 * _MARK_WEIGHT * at_rest[found].mean())
+            frame.is_recognized = frame.shape is not None or likeness > _RECOGNIZED
             # The stored mask may have a part of the thing by now, which it may lose again.
             place = found | ((thing > _RECOGNIZED) & grow(place, RIM))
             memories = memories._replace(thing=memorize(close_up, place, mark.memories.thing))
-            trail = trail._replace(belief=place.astype(np.float32))
+            # The flaw may spread to what was right beside it.
+            right = (stored.mask == mark.adds) & grow(place, self._reach)
+            trail = trail._replace(belief=(place | right).astype(np.float32))
         if mark.memories.corrected:
             corrected = stored.mask | found if mark.adds else stored.mask & ~found
             memories = memories._replace(corrected=memorize(close_up, corrected, mark.memories.corrected))
@@ -196,6 +199,11 @@ class FlawFollower:
             trail = trail._replace(place=self._catch_up(trail.place, thing))
             place = place | trail.place
             frame.flaw = frame.flaw | self._find(frame, evidence, place, is_between=True)
+
+            # Whatever SAM 2 says, the flaw is there if both sides expect it, and if the frame has its colors.
+            both = grow(frame.arrival.place, RIM) & grow(trail.place, RIM) & ~frame.stored.corrected
+            has_colors = self._mark.colors.weigh(frame.arrival.image, place.shape) > 0
+            frame.flaw |= remove_thin(both & has_colors & frame.stored.changeable, 3)
 
     def _catch_up(self, place: Mask, thing: Logits) -> Mask:
         """Return the marked thing if SAM 2 is sure of it near a place, which the flow alone may have left behind."""
