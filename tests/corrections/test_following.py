@@ -45,13 +45,18 @@ def test_frames_in_which_the_tracker_misses_a_flaw_get_it_from_both_sides(color_
     assert list_frames_with(session, thing) == []
 
 
-def test_an_erased_half_of_a_thing_at_rest_stays_away():
+@pytest.mark.parametrize(("for_cover", "erased"), [(False, [0, 1, 2, 3, 4]), (True, [2])])
+def test_an_erased_half_of_a_thing_at_rest_stays_away_except_in_a_cover(for_cover, erased):
     """To the tracker, the object has both halves."""
     frames, truth = zip(*render_boxes([BODY, MovingBox(BLUE, (80, 60), lambda n: (180, 60))], 5), strict=True)
     session = Session([frame.image for frame in frames], store_labels([np.uint8(each == 2) for each in truth]))
-    session.add(Correction(2, brush=Stroke(((250 / WIDTH, 0.2), (250 / WIDTH, 0.8)), 30 / HEIGHT, erase=True)))
+    session.add(
+        Correction(
+            2, brush=Stroke(((250 / WIDTH, 0.2), (250 / WIDTH, 0.8)), 30 / HEIGHT, erase=True), for_cover=for_cover
+        )
+    )
     masks = np.array(list(session.masks()))
-    assert not masks[:, :, 224:].any()
+    assert [n for n, mask in enumerate(masks) if not mask[:, 224:].any()] == erased
     assert masks[:, 62:118, 182:214].all()
 
 

@@ -92,12 +92,19 @@ class FlawFollower:
         read_stored: Returns the frame at a position.
         keeps_shape: Whether it is painted, and keeps its shape for as long as its thing does.
         partner: An earlier mark of the same flaw on this side. Up to there, the flaw cannot end.
+        uncovers: Whether it takes from a cover. Then looks never overrule SAM 2: somebody alike may pass.
     """
 
     def __init__(
-        self, mark: Mark, read_stored: Callable[[int], StoredFrame], keeps_shape: bool, partner: Mark | None = None
+        self,
+        mark: Mark,
+        read_stored: Callable[[int], StoredFrame],
+        keeps_shape: bool,
+        partner: Mark | None,
+        uncovers: bool,
     ) -> None:
         self._mark, self._read_stored, self._partner = mark, read_stored, partner
+        self._uncovers = uncovers
         self._reach, self._area = REACH * mark.diagonal, int(np.count_nonzero(mark.flaw))
         self._rigid = RigidShape(mark.image, mark.flaw, round(self._reach)) if keeps_shape else None
         self._flow = DISFlow("fast", short_side=256)
@@ -158,7 +165,9 @@ class FlawFollower:
             # Something has passed it, and taken the flow along.
             arrival = arrival._replace(place=at_rest > 0)
         place, close_up = arrival.place, mark.look(position, arrival.place)
-        known = np.asarray(_MARK_WEIGHT * at_rest + _BEFORE_WEIGHT * arrival.belief, np.float32)
+        known = np.zeros_like(at_rest)
+        if not self._uncovers:
+            known += _MARK_WEIGHT * at_rest + _BEFORE_WEIGHT * arrival.belief
         frame = _Frame(position, stored, close_up, arrival, known, np.zeros_like(place))
         thing, evidence = self._weigh(frame, [arrival.memories, partner.memories if partner else Memories()], place)
 
@@ -194,11 +203,14 @@ class FlawFollower:
             place = frame.arrival.place | trail.place
             if frame.shape is not None or coverage(frame.flaw | ~frame.stored.changeable, place) > _MIN_MENDED:
                 continue
-            frame.known = frame.known + _AFTER_WEIGHT * trail.belief
+            if not self._uncovers:
+                frame.known = frame.known + _AFTER_WEIGHT * trail.belief
             thing, evidence = self._weigh(frame, [trail.memories, waiting[0].arrival.memories], place)
             trail = trail._replace(place=self._catch_up(trail.place, thing))
             place = place | trail.place
             frame.flaw = frame.flaw | self._find(frame, evidence, place, is_between=True)
+            if self._uncovers:
+                continue
 
             # Whatever SAM 2 says, the flaw is there if both sides expect it, and if the frame has its colors.
             both = grow(frame.arrival.place, RIM) & grow(trail.place, RIM) & ~frame.stored.corrected

@@ -79,13 +79,14 @@ def _follow_flaw(workspace: Workspace, number: int, target: Target, later: range
 
     def create_mark(marked: Target) -> Mark:
         shot = workspace.open_tracker(marked.position).shot
-        corrected = workspace.read_layers(marked.position, number, has_bystanders).mask
-        return Mark(workspace.sam, shot, marked.position, marked.mask, corrected, adds)
+        automatic, corrected = (workspace.read_layers(marked.position, n, has_bystanders).mask for n in (0, number))
+        return Mark(workspace.sam, shot, marked.position, marked.mask, automatic, corrected, adds)
 
     def follow(positions: range, is_patient: bool) -> _Patches:
         others = map(create_mark, _list_earlier_flaws(workspace.results, number, target, positions))
         partner = next(filter(mark.is_same_flaw, others), None)
-        follower = FlawFollower(mark, read_stored, adds and bool(correction.brush), partner)
+        keeps_shape, uncovers = adds and bool(correction.brush), correction.for_cover and not adds
+        follower = FlawFollower(mark, read_stored, keeps_shape, partner, uncovers)
         for position, flaw, shape, is_visible in follower.follow(positions, is_patient):
             layers = workspace.read_layers(position, number - 1)
             if not adds and target.object_id:

@@ -48,18 +48,22 @@ class Mark:
         shot: The frames.
         position: Position of the frame.
         flaw: Its changed pixels, of the shot's `map_shape`.
-        corrected: Its mask after the correction.
+        automatic: Its mask before all corrections.
+        corrected: Its mask after this one.
         adds: Whether these pixels were added, and not removed.
     """
 
-    def __init__(self, sam: Sam2, shot: Shot, position: int, flaw: Mask, corrected: Mask, adds: bool) -> None:
+    def __init__(
+        self, sam: Sam2, shot: Shot, position: int, flaw: Mask, automatic: Mask, corrected: Mask, adds: bool
+    ) -> None:
         self._sam, self.shot, self.position, self.flaw, self.adds = sam, shot, position, flaw, adds
         self.diagonal = math.hypot(*flaw.shape)
         self._margin = float(np.clip(_MARGIN * depth_in(flaw).max(), *np.multiply(_MARGINS, self.diagonal)))
         self.image, self.close_up = self.read_image(position), self.look(position, flaw)
         contrast = opencv.morphology(self.image, cv2.MORPH_GRADIENT, np.ones((3, 3), np.uint8)).max(2)
         self._edges = np.square(contrast + np.float32(1)) * grow(flaw, RIM)
-        self.colors = ColorModel(self.image, [flaw], draw_box(self.close_up.window, flaw.shape) & (corrected != adds))
+        others = draw_box(self.close_up.window, flaw.shape) & (corrected != adds) & (automatic != adds)
+        self.colors = ColorModel(self.image, [flaw], others)
         # About something apart from it, the object tells nothing.
         is_attached = (corrected & ~flaw & grow(flaw, REACH * self.diagonal)).any()
         self.memories = Memories(
