@@ -201,6 +201,8 @@ def test_a_mask_is_what_its_frame_shows_of_its_object(seed):
 def test_deleting_a_correction_gives_what_there_would_be_without_it(seed, automatic_alpha):
     random = np.random.default_rng(seed)
     first = draw_correction(random, KINDS[seed % 2], True, PAW)
+    if first.brush:  # the close-up of a wide stroke would show the shadow, and so depend on its removal
+        first = replace(first, brush=first.brush._replace(radius=0.03))
     second = draw_correction(random, random.choice(KINDS), False, SHADOW)
     first, second = (first, second) if random.random() < 0.5 else (second, first)
     session, without = correct(open_session(), first, second), correct(open_session(), second)
