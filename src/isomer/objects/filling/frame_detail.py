@@ -67,7 +67,8 @@ class NetworkDetail(Detail):
     def _refine(
         self, between: IntermediateFrame, rough: Probability, before: Probability, after: Probability, *more: KnownMap
     ) -> Probability:
-        links, size = (between.to_before, between.to_after), before.shape[::-1]
+        links = between.to_before, between.to_after
+        size = between.to_before.confidence.shape[::-1]  # that of the flow, as in the training
         pictures = [image.sample(size) for image in between.key_images] or [None, None]
         known = [KnownMap(*parts) for parts in zip((before, after), links, pictures, strict=True)]
         return resize_map(self._refiner(between.frame.decoded, rough, links, [*known, *more]), *rough.shape)
