@@ -8,6 +8,7 @@ The data are those of the training; some samples of them determine the ranges of
 
 from collections.abc import Sequence
 from pathlib import Path
+from typing import Any
 
 import numpy as np
 import torch
@@ -36,7 +37,7 @@ def export_detail(network: DetailNetwork, batches: Sequence[dict[str, Tensor]], 
     ]
     rows, columns = (Dim(name, min=2, max=128) for name in ("rows", "columns"))
     whole, half = ({1: stride * rows, 2: stride * columns} for stride in (32, 16))
-    sizes = whole, whole, half, half, {axis + 1: size for axis, size in half.items()}, {}
+    sizes: tuple[dict[int, Any], ...] = whole, whole, half, half, {axis + 1: size for axis, size in half.items()}, {}
     model = export_onnx(network.eval(), samples[0], sizes, "logits").model_proto
     store_as_float16(model)
     write_onnx(model, folder / "free_detail.onnx")

@@ -3,6 +3,7 @@
 import cv2
 import numpy as np
 
+from isomer import opencv
 from isomer.datasets.synthetic.scene import Image
 from isomer.flow.warp import resize_map, warp_backward
 from isomer.masks import Probability, probability_from_uint8, to_probability
@@ -27,9 +28,9 @@ def simulate_key(rng: np.random.Generator, mask: Image) -> Probability:
 def simulate_small(rng: np.random.Generator, mask: Image, others: Image) -> Probability:
     """Return the logits of SAM 2 in a small close-up, given what is beside the object. Thin parts are often lost."""
     side, cells = len(mask), int(rng.integers(36, 72))
-    coarse = cv2.resize(mask, (cells, cells), interpolation=cv2.INTER_AREA)
+    coarse = opencv.resize(mask, (cells, cells), interpolation=cv2.INTER_AREA)
     if rng.random() < 0.3:
-        coarse = leak(rng, coarse, cv2.resize(others, (cells, cells)))
+        coarse = leak(rng, coarse, opencv.resize(others, (cells, cells)))
     values = probability_from_uint8(spoil(rng, coarse, 1) if rng.random() < 0.6 else coarse)
     values = _displace(rng, values, rng.uniform(0, 0.01))
     if rng.random() < 0.3:

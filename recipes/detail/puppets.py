@@ -9,6 +9,7 @@ from typing import NamedTuple
 import cv2
 import numpy as np
 
+from isomer import opencv
 from isomer.datasets.synthetic.motion import Matrix, similarity
 from isomer.datasets.synthetic.scene import Image
 from isomer.flow.warp import warp_backward
@@ -52,7 +53,7 @@ def draw_pose(rng: np.random.Generator, side: int, speed: float, parent: Pose | 
     return pose
 
 
-def _swing(rng: np.random.Generator, parent: Pose, joint: Sequence[float], speed: float) -> Pose:
+def _swing(rng: np.random.Generator, parent: Pose, joint: np.ndarray, speed: float) -> Pose:
     """Return the motion of a limb about a joint (x, y). It also gets shorter, as one that turns toward the camera."""
     turn, change, growth = np.clip(rng.normal(0, speed, 3), -_MAX_TURN, _MAX_TURN) * (1, 0.25, 0.25)
     center = joint[0], joint[1]
@@ -111,7 +112,7 @@ def add_arm(
     width, surface, layers = side * np.exp(rng.uniform(-3.9, -2.4)), draw_skin(rng, image, mask), []
     for has_hand in False, True:
         end = start + side * rng.uniform(0.08, 0.2) * np.array((np.cos(heading), np.sin(heading)))
-        pose = _swing(rng, pose, start.tolist(), speed)
+        pose = _swing(rng, pose, start, speed)
         layers.append(Layer.cut_out(*draw_segment(rng, surface, start, end, width, has_hand), pose, is_object))
         start, heading, width = end, heading + rng.normal(0, 0.8), 0.78 * width
         surface = draw_skin(rng, image, mask) if rng.random() < 0.3 else surface
@@ -122,8 +123,9 @@ def fill_hole(image: Image, mask: Image) -> Image:
     """Return an image without its object: with the colors around it, and the texture of another place."""
     side = len(image)
     small = cv2.resize(image, (20, 20), interpolation=cv2.INTER_AREA).astype(np.float32)
-    known = (cv2.resize(mask, (20, 20), interpolation=cv2.INTER_AREA) < 16)[..., None] + np.full(3, 1e-4, np.float32)
-    colors = cv2.GaussianBlur(small * known, (0, 0), 2) / cv2.GaussianBlur(known, (0, 0), 2)
+    is_known = opencv.resize(mask, (20, 20), interpolation=cv2.INTER_AREA) < 16
+    known = np.dstack([is_known] * 3).astype(np.float32) + 1e-4
+    colors = opencv.gaussian_blur(small * known, (0, 0), 2) / opencv.gaussian_blur(known, (0, 0), 2)
     other = np.roll(image, side // 2, 1)
     texture = cv2.subtract(other, cv2.blur(other, (15, 15)), dtype=cv2.CV_16S)
     filling = cv2.add(cv2.resize(colors.astype(np.uint8), (side, side)), texture, dtype=cv2.CV_8U)
@@ -198,7 +200,7 @@ def _stack(backdrop: Image, layers: Sequence[tuple[Image, bool]]) -> Image:
     """Return RGB and the mask of the object, given the pixels of layers from back to front, and whose they are."""
     frame = backdrop.copy()
     for pixels, is_object in layers:
-        x, y, width, height = cv2.boundingRect(alpha := cv2.extractChannel(pixels, 3))
+        x, y, width, height = cv2.boundingRect(alpha := opencv.extract_channel(pixels, 3))
         if width:
             window = np.s_[y : y + height, x : x + width]
             behind = cv2.multiply(frame[window], cv2.merge([~alpha[window]] * 4), scale=1 / 255)

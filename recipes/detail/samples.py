@@ -54,7 +54,7 @@ class CloseUpSampler:
 def _create_sample(rng: np.random.Generator, shot: Shot, position: int) -> Samples:
     """Return the sample of a shot, given the position of its present frame."""
     # A limb that is blurred to half of its opacity still counts.
-    mask = np.asarray(cv2.convertScaleAbs(cv2.subtract(shot.present[..., 3], (40,)), alpha=1.7), np.uint8)
+    mask = np.asarray(cv2.convertScaleAbs(shot.present[..., 3].clip(40) - 40, alpha=1.7), np.uint8)
     rough, neighbors, known = (_as_key_frame if rng.random() < _KEY else _as_filled_frame)(rng, shot, position)
     image = np.ascontiguousarray(shot.present[_CLOSE_UP][..., :3])
     motion = read_motion(image, rough, _BOX, neighbors, known)

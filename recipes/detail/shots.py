@@ -60,7 +60,7 @@ class Shot(NamedTuple):
 def cut_shot(rng: np.random.Generator, clip: Sequence[Photo], times: Sequence[int]) -> Shot:
     """Return the frames at some times around a random one of a clip, perhaps faster, backward or shaken."""
     reach = max(map(abs, times))
-    step = int(min(rng.choice((1, 1, 2, 3)), (len(clip) - 1) // (2 * reach)) * rng.choice((-1, 1)))
+    step = min(int(rng.choice((1, 1, 2, 3))), (len(clip) - 1) // (2 * reach)) * int(rng.choice((-1, 1)))
     middle = int(rng.integers(reach * abs(step), len(clip) - reach * abs(step)))
     matrix, share = _place_close_up(rng, clip[middle].mask)
     camera, grid = draw_pose(rng, SIDE, 0.01 * rng.random() ** 2), int(rng.choice(_GRIDS))

@@ -92,7 +92,8 @@ class IntermediateFrames:
         if not 0 <= index < len(self):
             raise IndexError(index)
         if (item := self._last.get(index)) is None:  # another thread may read another frame meanwhile
-            item = IntermediateFrame(self._frames[index], (index + 1) / (len(self) + 1), *self._link(index + 1))
+            to_before, to_after = self._link(index + 1)
+            item = IntermediateFrame(self._frames[index], (index + 1) / (len(self) + 1), to_before, to_after)
             self._last = {index: item}
         return item
 

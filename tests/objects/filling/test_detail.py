@@ -10,7 +10,7 @@ from isomer.datasets.synthetic.car_scene import draw_scene
 from isomer.flow.correspondence import Correspondence
 from isomer.objects.filling.close_ups import find_close_ups
 from isomer.objects.filling.detail import DetailRefiner
-from isomer.objects.filling.detail_inputs import KnownMap
+from isomer.objects.filling.detail_inputs import KnownMap, read_motion
 from isomer.runtime import Runtime
 
 
@@ -80,6 +80,15 @@ def test_the_last_result_is_read_along_the_flow_where_that_is_reliable(refiner):
     alone = refiner(image, rough)
     assert np.array_equal(refine(flow, 0), alone)
     assert iou(refine(flow, 1) > 0.5, mask) > iou(alone > 0.5, mask) + 0.01 > iou(refine(0 * flow, 1) > 0.5, mask)
+
+
+def test_the_colors_of_the_key_frames_tell_whose_a_limb_is_wherever_the_flow_leads():
+    image, mask, rough = draw_figures(300)
+    picture, key, _ = draw_figures(360)
+    no_flow = Correspondence(np.zeros((120, 320, 2), np.float32), np.zeros((120, 320), np.float32))
+    known, box = [KnownMap(key.astype(np.float32), no_flow, picture)] * 2, np.array([(0, 200 / 640), (1, 440 / 640)])
+    ownership = read_motion(image[:, 200:440], rough, box, (), known)["keys"][-1]
+    assert iou(ownership > 0, mask[::2, 200:440:2]) > 0.85
 
 
 def test_a_badge_in_the_color_of_the_background_is_no_hole(refiner):

@@ -1,5 +1,7 @@
 """Where the detail network counts in filled frames, with and without the tracker: only where their maps are weak."""
 
+from itertools import zip_longest
+
 import cv2
 import numpy as np
 
@@ -69,8 +71,8 @@ class NetworkDetail(Detail):
     ) -> Probability:
         links = between.to_before, between.to_after
         size = between.to_before.confidence.shape[::-1]  # that of the flow, as in the training
-        pictures = [image.sample(size) for image in between.key_images] or [None, None]
-        known = [KnownMap(*parts) for parts in zip((before, after), links, pictures, strict=True)]
+        pictures = [image.sample(size) for image in between.key_images]
+        known = [KnownMap(*parts) for parts in zip_longest((before, after), links, pictures)]
         return resize_map(self._refiner(between.frame.decoded, rough, links, [*known, *more]), *rough.shape)
 
 
