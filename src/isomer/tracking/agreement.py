@@ -16,9 +16,9 @@ from isomer.tracking.rules import Rules
 from isomer.tracking.tracks import RunPass
 
 
-def read_vote(position: int, probability: Probability | None, shape: tuple[int, int], rules: Rules) -> Reference:
-    """Return the main objects in a map of the main network; no object if there is no map."""
-    main = np.zeros(shape, np.float32) if probability is None else resize_map(keep_main_object(probability), *shape)
+def read_vote(position: int, probability: Probability, shape: tuple[int, int], rules: Rules) -> Reference:
+    """Return the main objects in a map of the main network."""
+    main = resize_map(keep_main_object(probability), *shape)
     return Reference(position, place_window(main > rules.possible), to_logits(main))
 
 

@@ -56,7 +56,8 @@ class Trail:
             target = (source.position + target) // 2
         if not has_stayed:
             found = found if found.is_visible else self._search_anywhere(source, target)
-            if found.is_visible and is_scenery(self._finder.frames, found, [source, *self._track.examples]):
+            is_checked = found.is_visible and not self._rules.keeps_doubtful
+            if is_checked and is_scenery(self._finder.frames, found, [source, *self._track.examples]):
                 found = self._finder.create_empty(target, found.window)
         self.known[target] = found
 

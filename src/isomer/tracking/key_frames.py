@@ -77,13 +77,18 @@ def _draw_between(
     for track in tracks:
         near = [key.references[track] for key in (before, after) if track in key.references]
         guess = Reference.from_mask(position, window, expected[track])
-        count = rules.references if track.is_main and not track.is_held else 2
-        found = finder.find(guess, [*near, *examples[track]], count)
-        if found.is_visible and len(near) == 2:
+        is_subject = track.is_main and not track.is_held  # others are not worth the time of more references
+        found = finder.find(guess, [*near, *examples[track]], rules.references if is_subject else 2)
+        if not found.is_visible and is_subject:  # the examples may show another part of a long shot
+            found = finder.find(guess, near, len(near))
+
+        if not found.is_visible:
+            found = guess if rules.keeps_doubtful else found
+        elif len(near) == 2:
             found = _heed_neighbors(found, carried[track], links.values(), rules)
-        elif found.is_visible and is_scenery(frames, found, near):  # it comes or goes, and may not be there
+        elif not rules.keeps_doubtful and is_scenery(frames, found, near):  # it comes or goes, and may not be there
             found = finder.create_empty(position, window)
-        objects[track] = _add_lost_regions(finder, found, near, links, rules) if count > 2 else found
+        objects[track] = _add_lost_regions(finder, found, near, links, rules) if is_subject else found
     return create_key_frame(finder, position, objects)
 
 

@@ -5,6 +5,8 @@ from dataclasses import dataclass
 from itertools import pairwise
 from typing import NamedTuple
 
+import numpy as np
+
 from isomer.flow.warp import resize_map
 from isomer.masks import Probability
 from isomer.objects.cropping import locate_in_part
@@ -76,10 +78,8 @@ class ShotTracker:
     ) -> list[Anchor]:
         """Return some new anchors with their objects, given the known anchors at their ends and trusted masks."""
         # The main network votes, and the votes agree on one mask of all main objects.
-        votes = self._collect_votes(positions if self.search.has_votes else ())
-        masks = [
-            read_vote(n, votes[n].probability if votes else None, self.finder.shape, self.rules) for n in positions
-        ]
+        votes = self._collect_votes(positions)
+        masks = [read_vote(n, vote.probability, self.finder.shape, self.rules) for n, vote in votes.items()]
         agreed = agree(self.finder, masks, [*(end.agreed for end in ends), *trusted], self.rules, self.run)
         if self.drawing_finder is not self.finder:
             agreed = sharpen(self.drawing_finder, agreed, self.rules, self.run)
@@ -98,10 +98,8 @@ class ShotTracker:
             objects.divide_agreed()
             objects.add_bystanders({n: self._resize(add(values)) > 0.5 for n, (values, add) in votes.items()})
             objects.name_others(self.search.choices)
-        anchors = objects.list_anchors()
-        if self.identities:
-            give_ids(self.identities, self.finder.frames, anchors)
-        return anchors
+            give_ids(self.identities, self.finder.frames, objects.list_anchors())
+        return objects.list_anchors()
 
     def _fill_in(self, anchors: Sequence[Anchor], trusted: Sequence[Reference], start: int) -> Iterator[Interval]:
         """Yield the intervals between some anchors. A long one gets anchors of its own, which decide the same way."""
@@ -131,6 +129,8 @@ class ShotTracker:
         return sorted(dict.fromkeys(masks), key=lambda mask: -mask.trust)[: self.rules.references - 2]
 
     def _collect_votes(self, positions: Sequence[int]) -> dict[int, Vote]:
+        if not self.search.has_votes:
+            return dict.fromkeys(positions, Vote(np.zeros(self.finder.shape, np.float32), np.asarray))
         return dict(zip(positions, self.run(lambda vote: vote(), map(self.prepare_vote, positions)), strict=True))
 
     def _read_point(self) -> Reference:

@@ -3,6 +3,7 @@
 None of them changes the agreed mask. They divide it, or lie beside it.
 """
 
+import sys
 from collections.abc import Iterator, Mapping, Sequence
 
 import numpy as np
@@ -84,7 +85,7 @@ class SingleObjects:
             if lost := self._find_lost(choice, alike):
                 self._trails[lost].known[position] = prompt
             else:
-                frames = range(choice.after + 1, choice.before or 2**62)
+                frames = range(choice.after + 1, choice.before or sys.maxsize)
                 self._begin(Track([prompt], choice.role is Role.MAIN, name=choice.obj.name, frames=frames))
 
     def divide_agreed(self) -> None:
@@ -139,16 +140,17 @@ class SingleObjects:
     def _list_sightings(self, choices: Sequence[Choice]) -> list[tuple[Choice, Sighting]]:
         """Return the sightings in these anchors, the most prominent first.
 
-        The first anchors of a shot take each object from its best sighting, wherever that is, so that all have it.
+        An object that is sighted only between them is taken from its best sighting, so that all of them have it.
         """
-        sighted = [
-            (choice, seen) for choice in choices for seen in choice.obj.sightings if seen.position in self._agreed
-        ]
-        if not self._ends:
-            wanted = [choice for choice in choices if choice.role is not Role.OTHER][: self._rules.max_parts]
-            unseen = [choice for choice in wanted if all(choice is not other for other, _ in sighted)]
-            sighted += [(choice, max(choice.obj.sightings, key=lambda seen: seen.weight)) for choice in unseen]
-        return sorted(sighted, key=lambda item: -item[1].weight)
+        anchors = {*self._agreed, *(end.position for end in self._ends)}
+        first, last = min(anchors), max(anchors)
+        in_anchors, between = [], []
+        for choice in choices:
+            sightings = [seen for seen in choice.obj.sightings if first <= seen.position <= last]
+            in_anchors += [(choice, seen) for seen in sightings if seen.position in self._agreed]
+            if sightings and choice.role is not Role.OTHER and anchors.isdisjoint(seen.position for seen in sightings):
+                between.append((choice, max(sightings, key=lambda seen: seen.weight)))
+        return sorted(in_anchors + between[: self._rules.max_parts], key=lambda item: -item[1].weight)
 
     def _find_lost(self, choice: Choice, alike: Sequence[Track]) -> Track | None:
         """Return the object that has the box of another sighting of a detected one, if any."""
