@@ -1,7 +1,7 @@
 """The key frames of an interval: its two anchors, and the frames between them in which filling would lose an object."""
 
 import math
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 
 import numpy as np
@@ -35,23 +35,26 @@ def add_key_frames(
     def add(start: int, middle: int, end: int) -> None:
         keys[middle] = _draw_between(finder, frames, middle, keys[start], keys[end], examples, rules)
 
-    def add_evenly(positions: Sequence[int]) -> None:
-        if len(positions) > 2:
-            half = len(positions) // 2
-            add(positions[0], positions[half], positions[-1])
-            add_evenly(positions[: half + 1])
-            add_evenly(positions[half:])
-
     def measure(start: int, end: int) -> float:
         gap = measure_gap(frames, start, end, keys[start].united, keys[end].united)
         return gap * max((end - start) / rules.gap_frames, 1) / rules.max_gap
 
     if first.references or last.references:
         count = math.ceil(length / rules.max_distance)
-        add_evenly([first.position + length * index // count for index in range(count + 1)])
+        for start, middle, end in _bisect([first.position + length * index // count for index in range(count + 1)]):
+            add(start, middle, end)
     max_keys = 2 + math.ceil(length / rules.frames_per_key)
     divide(sorted(keys), measure, add, has_time=lambda: len(keys) < max_keys)
     return [keys[position] for position in sorted(keys)]
+
+
+def _bisect(positions: Sequence[int]) -> Iterator[tuple[int, int, int]]:
+    """Yield each position but the outer two, between two that have come before it."""
+    if len(positions) > 2:
+        half = len(positions) // 2
+        yield positions[0], positions[half], positions[-1]
+        yield from _bisect(positions[: half + 1])
+        yield from _bisect(positions[half:])
 
 
 def _draw_between(
