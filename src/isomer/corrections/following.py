@@ -161,7 +161,7 @@ class FlawFollower:
         at_rest = mark.find_at_rest(arrival.image)
         if partner:
             at_rest = np.maximum(at_rest, partner.find_at_rest(arrival.image))
-        if at_rest.sum() > max(self._area / 2, 2 * arrival.belief[arrival.place].sum()):
+        if float(at_rest.sum()) > max(self._area / 2, 2 * float(arrival.belief[arrival.place].sum())):
             # Something has passed it, and taken the flow along.
             arrival = arrival._replace(place=at_rest > 0)
         place, close_up = arrival.place, mark.look(position, arrival.place)
