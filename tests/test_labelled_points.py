@@ -137,7 +137,8 @@ def test_stages_are_drawn_side_by_side(tmp_path, color_network) -> None:
     tiles = np.vstack([whole.read_photo(path) for path in paths]).reshape(FRAMES, 96, 4, 128, 3).swapaxes(1, 2)
     is_drawn = tiles[:, :, 16:].any(axis=(2, 3, 4))  # below the label
     assert is_drawn[0, 0]
-    assert is_drawn[:, 1].sum() == 1
+    assert np.array_equal(is_drawn[:, 1], is_drawn[:, 0])
+    assert is_drawn[:, 1].sum() == 3
     assert is_drawn[:, 2:].all()
     for index, stage in np.argwhere(is_drawn):
         is_red = tiles[index, stage, 16:, :, 0] < 100

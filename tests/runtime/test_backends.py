@@ -171,8 +171,9 @@ def test_segmenters_match_in_both_backends(weights: Path, images: list[Image]) -
 def test_interrupted_stream_does_not_affect_the_next_one(weights: Path, images: list[Image]) -> None:
     """The segmenter has started frames whose results are never read."""
     pytest.importorskip("openvino")
-    segmenter = Segmenter(size=96, tracking=0, detail=0, backend=create_backend(weights, "openvino", workers=3))
-    expected = list(Segmenter(weights, size=96, tracking=0, detail=0, backend="openvino", ahead=0)(images))
+    options = {"size": 96, "tracking": 0, "detail": 0, "edges": "map"}
+    segmenter = Segmenter(**options, backend=create_backend(weights, "openvino", workers=3))
+    expected = list(Segmenter(weights, **options, backend="openvino", ahead=0)(images))
     for count in (1, 2, 3):
         stream = segmenter(images)
         for _ in range(count):

@@ -104,7 +104,7 @@ def test_results_between_corrections_do_not_change_the_final_masks(start: Start,
 
 def test_a_single_preview_frame_matches_the_preview_video(client, job):
     address = f"/v1/jobs/{job['id']}"
-    for correction in CORRECTION, {"frame": 2, "box": [0.05, 0.7, 0.2, 0.25]}:
+    for correction in CORRECTION, {"frame": 2, "box": [0.14, 0.28, 0.3, 0.44]}:  # around the square
         client.post(f"{address}/corrections", json=correction)
         preview_images = {n: gray(client.get(f"{address}/preview/{n}").content) for n in (correction["frame"], 0)}
         preview = decode_video(client.get(f"{address}/preview").content)

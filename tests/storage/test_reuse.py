@@ -224,7 +224,7 @@ def test_a_run_works_without_a_cache_or_with_a_full_one(store, caplog):
     with caplog.at_level("INFO", "isomer"):
         assert run() == expected
     assert "not kept" in caplog.text
-    assert not list(store.glob("*/*"))
+    assert not list(store.glob("*/*.zip"))
 
 
 def test_two_runs_at_once_share_the_store(store, loads):

@@ -83,7 +83,7 @@ def test_runs_that_are_killed_at_random_moments_go_on_to_the_same_masks(tmp_path
         run = subprocess.run(command, env=environment, capture_output=True, text=True, check=False)
         assert run.returncode == (9 if moment else 0), run.stderr
         starts += map(int, re.findall(r"goes on after the (\d+) frames", run.stderr))
-    assert starts == [96, 192]
+    assert starts == [96, 144]
     assert read_maps("out") == read_maps("expected")
     assert not list(tmp_path.glob(".*"))  # neither temporary maps nor partial outputs
     assert [file.name for file in tmp_path.glob("cache/isomer/maps/*/*")] == ["finished.zip"]

@@ -84,7 +84,7 @@ def test_work_that_turns_up_late_is_named_and_does_not_set_the_bar_back(job: Job
     job.advance(WRITING, 150)
     before = job.read_status()
     job.advance(FOLLOWING, 0, 50)
-    assert job.read_status()[:2] == ("tracing an object back", before.fraction)
+    assert job.read_status()[:2] == ("following what is to be hidden", before.fraction)
     job.advance(FOLLOWING, 0, 0)
     job.plan(WRITING, 200)
     job.advance(WRITING, 100)

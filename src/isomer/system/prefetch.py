@@ -62,7 +62,7 @@ class Stages(ExitStack):
 
         def submit(item: T) -> Future[U]:
             try:
-                return executor.submit(work, _state.stops, item)
+                return executor.submit(copy_context().run, work, _state.stops, item)
             except RuntimeError as error:
                 raise ArgumentError("ahead", self.ahead, _NO_THREADS) from error
 

@@ -123,6 +123,9 @@ class JobProgress:
                 return Status("setting up the networks for the first run" if _set_ups else name, fraction)
             step = min(unfinished)
             work = unfinished[step]
+            if step is SEGMENTING and not work.done:  # the networks load, or the first interval is drawn
+                self._timed = None
+                return Status("finding the subject", fraction)
             if not step.unit or not (speeds := self._measure_speeds(step, work.done)):
                 return Status(step.name, fraction, step.unit, work.done, work.total)
             rest = sum(other.rest for other in unfinished.values())

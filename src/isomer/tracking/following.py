@@ -3,6 +3,7 @@
 from collections.abc import Mapping
 
 from isomer.objects.geometry import Box, coverage, draw_box
+from isomer.objects.rules import RULES
 from isomer.tracking.close_up import WHOLE_FRAME, place_window
 from isomer.tracking.references import Finder, Reference
 from isomer.tracking.rules import Rules
@@ -44,6 +45,15 @@ class Trail:
         """Seek the object in some frames, in those first that are nearest to a known one."""
         while waiting := [position for position in positions if position not in self.known]:
             self.follow(min(waiting, key=lambda position: abs(self._find_nearest(position).position - position)))
+
+    def complete(self, position: int) -> None:
+        """Add to a first outline what SAM 2 finds there from another frame, such as legs below a table."""
+        outline = self.known[position]
+        others = [reference for reference in self.known.values() if reference.is_visible and reference is not outline]
+        others.sort(key=lambda reference: abs(reference.position - position))
+        found = self._finder.find(outline, others, _REFERENCES)
+        if coverage(found.mask, outline.mask) > RULES.same_mask:
+            self.known[position] = found
 
     def _step_toward(self, target: int) -> None:
         """Find the object in a frame. If it is not where it was, find it halfway there: it may have a double."""

@@ -97,7 +97,7 @@ class SingleObjects:
             for logits in self._outline_all(anchor.position, anchor.window, anchor.mask, free, is_first):
                 part = Track([Reference(anchor.position, anchor.window, logits)], is_part=True)
                 part.holder = self._find_holder(part.examples[0], self._rules.max_held_area)
-                self._begin(part)
+                self._begin(part).complete(anchor.position)
         for track in self.new:
             if track.is_held:
                 track.holder = self._find_holder(track.examples[0], max_area=1)
@@ -171,7 +171,7 @@ class SingleObjects:
             logits = outline_region(self._finder.read_close_up(position, window), shown, core)
             if coverage(free, logits > 0) > 0.5:
                 yield logits
-                free = subtract(free, logits > 0)
+                free = subtract(free, self._unite(position) | (logits > 0))
             else:
                 if is_first:  # SAM 2 can follow what it does not find by itself
                     yield Reference.from_mask(position, window, core).logits

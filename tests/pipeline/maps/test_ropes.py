@@ -71,11 +71,11 @@ def test_a_rope_that_comes_late_is_there_from_its_first_frame():
     assert all(mask[line].mean() > 0.7 for mask, line in zip(added[17:], lines[17:], strict=True))
 
 
-def test_the_frames_after_a_restart_do_not_depend_on_those_before():
+def test_the_frames_after_a_cut_do_not_depend_on_those_before():
     maps, _ = draw_scene(lambda n: rope(n) if n < 14 else None)
     whole, shard = (
-        list(add_ropes([*maps[:12], maps[12]._replace(is_restart=True), *maps[13:]])),
-        list(add_ropes(maps[12:])),
+        list(add_ropes([*maps[:12], maps[12]._replace(starts_shot=True), *maps[13:]])),
+        list(add_ropes(maps[12:], 12)),
     )
     assert all(np.array_equal(a.values, b.values) for a, b in zip(whole[12:], shard, strict=True))
     assert list(add_ropes(maps))[12].values.sum() > shard[0].values.sum()

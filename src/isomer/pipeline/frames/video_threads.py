@@ -72,7 +72,7 @@ class VideoThreads(Stages):
 
     def shrink(self, frame: Frame) -> Frame:
         """Return the same small frame, but drop its full image."""
-        return self._parking.park(frame, is_fetched=False) if self._parking else frame
+        return self._parking.park(frame, False) if self._parking else frame
 
     def fetch(self, frame: Frame) -> Frame:
         """Return a frame of `read_ahead` with its full image."""
