@@ -5,14 +5,13 @@ import numpy as np
 
 from isomer.flow.correspondence import Correspondence
 from isomer.flow.rigid_motion import fit_motion, measure_deviation
-from isomer.flow.warp import pixel_grid, resize_map
+from isomer.flow.warp import resize_map
 from isomer.masks import WHOLE, Mask
 
 _POINTS = 36  # per side of the grid that gives the camera's motion; with few, scenery seems to move
 _FASTEST = 0.3  # fraction of the fastest pixels' deviation from the camera's motion; flow spills over outlines
 _MARGIN = 0.15  # around a mask, as a fraction of the square root of its area, into which its flow spills
 _TEXTURED = 0.1  # fraction of an area whose flow counts
-_MIN_APPEARED = 0.4  # fraction of a newcomer that the flow cannot explain; the rest is like the wall behind
 _MIN_DIFFERENCE = 6  # gray levels that the camera's motion leaves unexplained; in plain areas flow is a guess
 
 
@@ -24,17 +23,6 @@ def find_own_motion(link: Correspondence) -> Mask:
     difference, speed = measure_deviation(link, camera)
     speed = speed * (cv2.blur(difference, (9, 9)) > _MIN_DIFFERENCE)
     return np.asarray(speed > _FASTEST * np.percentile(speed, 99.5), bool)
-
-
-def has_appeared(link: Correspondence, mask: Mask) -> bool:
-    """Whether the place of a mask of any size was in view in the link's other frame, and looked different there."""
-    flow, confidence, _ = link
-    inside = resize_map(mask.astype(np.float32), *confidence.shape) > 0.5
-    if not inside.any() or inside.all():
-        return False
-    sources = pixel_grid(*confidence.shape)[inside] + np.median(flow[~inside], 0)
-    was_in_view = ((sources > -1) & (sources < confidence.shape[::-1])).all(1)
-    return bool((was_in_view & (confidence[inside] < 0.5)).mean() > _MIN_APPEARED)
 
 
 def measure_motion_against_surroundings(link: Correspondence, mask: Mask, others: Mask) -> tuple[float, float]:

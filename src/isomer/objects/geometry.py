@@ -1,13 +1,12 @@
 """Points, boxes and distances in masks."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable
 
 import cv2
 import numpy as np
 from numpy.typing import NDArray
 
 from isomer.masks import Mask, find_window, label_mask
-from isomer.objects.rules import RULES
 
 type Point = tuple[float, float]
 """x from the left and y from the top, as fractions of the frame."""
@@ -70,16 +69,6 @@ def depth_in(mask: Mask) -> NDArray[np.float32]:
 def coverage(mask: Mask, of: Mask) -> float:
     """Return the fraction of the mask `of` that another one covers, 0 if it is empty."""
     return int(np.count_nonzero(mask & of)) / max(int(np.count_nonzero(of)), 1)
-
-
-def count_common(masks: Mapping[int, Mask], others: Mapping[int, Mask]) -> int:
-    """Return the number of pixels that two series of masks, by position, have in common."""
-    return sum(int(np.count_nonzero(mask & others[n])) for n, mask in masks.items() if n in others)
-
-
-def is_covered(masks: Mapping[int, Mask], by: Mapping[int, Mask]) -> bool:
-    """Whether a series of masks, by position, lies almost wholly in another."""
-    return count_common(masks, by) > RULES.same_mask * count_common(masks, masks)
 
 
 def measure_fringe(mask: Mask) -> float:
