@@ -15,7 +15,7 @@ from isomer.pipeline.maps.inference import BatchRunner
 from isomer.runtime import Runtime, create_backend
 from isomer.runtime.backend import read_encoder
 from isomer.runtime.backends.shared_dinov2 import FrameFeatures, SharedDinov2Backend
-from isomer.runtime.machine import usable_cores
+from isomer.runtime.machine import count_threads
 from isomer.runtime.networks.sam2 import load_sam2
 
 _DINOV2_WEIGHT = 0.4  # that its maps keep beside detail, without the tracker: it is better at what belongs to an object
@@ -41,10 +41,7 @@ class StreamNetworks:
     def __init__(self, options: SegmenterOptions) -> None:
         preset, runtime, backend = options.preset_values, Runtime.from_options(options), options.backend
         if isinstance(backend, str):
-            # Beside other networks it leaves them cores: threads that wait for a busy one waste their own. With
-            # SAM 2 it takes turns.
-            is_beside = preset.detail and not preset.tracking
-            threads = max(usable_cores() // 2, 1) if is_beside else None
+            threads = count_threads() if preset.detail or preset.tracking else None  # else it has all cores to itself
             backend = create_backend(preset.model, backend, options.device, 1, preset.precision, threads)
         has_dinov2 = read_encoder(backend) == "dinov2"
         has_own_backend = not isinstance(options.backend, str)

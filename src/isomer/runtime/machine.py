@@ -50,6 +50,14 @@ def count_workers() -> int:
     return min(usable_cores(), _MAX_WORKERS)
 
 
+def count_threads() -> int:
+    """Return the threads of a large network: half of the cores, because another one mostly runs beside it.
+
+    Threads wait for each other after every layer, so two of them take a quarter more processor time than one.
+    """
+    return max(usable_cores() // 2, 1)
+
+
 def count_streams() -> int:
     """Return how many calls of one network run at once; workers share them, because each needs a loaded copy."""
     return math.ceil(count_workers() / _WORKERS_PER_STREAM)

@@ -78,8 +78,7 @@ class ShotTracker:
     ) -> list[Anchor]:
         """Return some new anchors with their objects, given the known anchors at their ends and trusted masks."""
         # The main network votes, and the votes agree on one mask of all main objects.
-        votes = self._collect_votes(positions)
-        masks = [read_vote(n, vote.probability, self.finder.shape, self.rules) for n, vote in votes.items()]
+        votes, masks = self._collect_votes(positions)
         agreed = agree(self.finder, masks, [*(end.agreed for end in ends), *trusted], self.rules, self.run)
         if self.drawing_finder is not self.finder:
             agreed = sharpen(self.drawing_finder, agreed, self.rules, self.run)
@@ -128,10 +127,21 @@ class ShotTracker:
         masks = [*earlier, *(anchor.agreed for anchor in anchors if anchor.agreed.is_visible)]
         return sorted(dict.fromkeys(masks), key=lambda mask: -mask.trust)[: self.rules.references - 2]
 
-    def _collect_votes(self, positions: Sequence[int]) -> dict[int, Vote]:
-        if not self.search.has_votes:
-            return dict.fromkeys(positions, Vote(np.zeros(self.finder.shape, np.float32), np.asarray))
-        return dict(zip(positions, self.run(lambda vote: vote(), map(self.prepare_vote, positions)), strict=True))
+    def _collect_votes(self, positions: Sequence[int]) -> tuple[dict[int, Vote], list[Reference]]:
+        """Return the votes of some anchors, and the main objects in each."""
+        nothing = Vote(np.zeros(self.finder.shape, np.float32), np.asarray)
+
+        def collect(anchor: tuple[int, Callable[[], Vote]]) -> tuple[Vote, Reference]:
+            position, run_network = anchor
+            vote = run_network()
+            mask = read_vote(position, vote.probability, self.finder.shape, self.rules)
+            if mask.is_visible:  # SAM 2 needs it next, and can read it while the main network has another anchor
+                self.finder.recall(mask)
+            return vote, mask
+
+        anchors = ((n, self.prepare_vote(n) if self.search.has_votes else lambda: nothing) for n in positions)
+        results = self.run(collect, anchors)
+        return {mask.position: vote for vote, mask in results}, [mask for _, mask in results]
 
     def _read_point(self) -> Reference:
         assert self.search.point

@@ -15,7 +15,7 @@ from numpy.typing import NDArray
 
 from isomer.masks import Logits, Probability
 from isomer.runtime import Runtime
-from isomer.runtime.machine import count_streams
+from isomer.runtime.machine import count_streams, count_threads
 from isomer.runtime.network import Inputs, NetworkFunction, load_network
 from isomer.runtime.networks.hair import read_hair
 
@@ -91,9 +91,9 @@ class Sam2:
 
     def __init__(self, runtime: Runtime = Runtime()) -> None:
         self._runtime = runtime
-        # Large images are tracked one after the other, with all cores. Small ones run side by side, one on each core.
+        # Large images pass each part one after the other. Small ones run side by side, one on each core.
         load, streams = partial(load_network, "sam2", runtime), count_streams()
-        self._large = {part: load(part, is_light=part in _LIGHT_PARTS) for part in _PARTS}
+        self._large = {part: load(part, threads=count_threads(), is_light=part in _LIGHT_PARTS) for part in _PARTS}
         self._small = {part: load(part, threads=streams, streams=streams, is_light=True) for part in _PARTS}
 
     def with_own_encoder(self) -> Sam2:
