@@ -1,9 +1,9 @@
 """Inputs of the network: each key frame with a color image of its optical flow."""
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Container, Iterable, Iterator
 from dataclasses import replace
 from functools import partial
-from itertools import islice
+from itertools import chain, islice
 from threading import Lock
 from typing import NamedTuple
 
@@ -58,7 +58,7 @@ class InputBuilder:
     def __init__(self, estimator: FlowEstimator, preset: QualityPreset, stride: int, max_step: int) -> None:
         self._estimator, self._lock = estimator, Lock()
         self._size, self._stride, self._views = preset.size, stride, preset.views
-        self._max_step = min(max_step, MAX_STEP)
+        self._steps = sorted({min(2**power, max_step) for power in range(MAX_STEP.bit_length())})
         self._select_key_frames = partial(
             select_key_frames,
             max_step=max_step,
@@ -76,12 +76,18 @@ class InputBuilder:
 
     def create_in_shot(self, frames: FrameWindow, position: int) -> NetworkInput:
         """Return the network input of any frame of a shot. A rough flow finds the temporal step that shows motion."""
-        step, rough = 1, timed("flow")(create_rough_flow().__call__)
-        while step < self._max_step and is_slow(next(_find_flow_ends(frames, position, step)).estimate(rough)):
-            step = min(2 * step, self._max_step)
+        rough = timed("flow")(create_rough_flow().__call__)
+        for step in self._steps:
+            if step == self._steps[-1] or not is_slow(next(_find_flow_ends(frames, position, step)).estimate(rough)):
+                break
         pairs = islice(_find_flow_ends(frames, position, step), self._views)
         flows = [pair.estimate(self._estimate) for pair in pairs]
         return self._create_input(frames.frame(position), (flows[0], flows[-1]))
+
+    def list_needed(self, shot: range, position: int) -> set[int]:
+        """Return the positions of the frames that `create_in_shot` may read."""
+        offsets = (_find_offsets(shot, position, step)[: self._views] for step in self._steps)
+        return {position + offset for offset in chain([0], *offsets)}
 
     def create_input(self, frame: Frame, earlier: Frame) -> NetworkInput:
         """Return the network input of a frame that has no later one yet; `earlier` may be the frame itself."""
@@ -113,12 +119,16 @@ class InputBuilder:
 
 def _find_flow_ends(frames: FrameWindow, position: int, step: int) -> Iterator[FlowEnds]:
     """Return a frame with a later and an earlier one, as far as its shot has them; the one further away first."""
-    steps = [
-        next((direction * n for n in range(step, 0, -1) if position + direction * n in frames), 0)
+    offsets = _find_offsets(frames, position, step)
+    return (FlowEnds(frames.frame(position), frames.frame(position + n), n) for n in offsets)
+
+
+def _find_offsets(shot: Container[int], position: int, step: int) -> list[int]:
+    offsets = [
+        next((direction * n for n in range(step, 0, -1) if position + direction * n in shot), 0)
         for direction in (1, -1)
     ]
-    steps = sorted(filter(None, steps), key=abs, reverse=True) or [0]
-    return (FlowEnds(frames.frame(position), frames.frame(position + n), n) for n in steps)
+    return sorted(filter(None, offsets), key=abs, reverse=True) or [0]
 
 
 def limit_size(preset: QualityPreset) -> QualityPreset:

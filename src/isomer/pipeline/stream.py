@@ -35,7 +35,7 @@ from isomer.objects.video_objects import add_labels
 from isomer.options import SegmenterOptions
 from isomer.pipeline.frames.checked_frames import CheckedFrames, can_read_ahead, open_capture, validate_frames
 from isomer.pipeline.frames.fork_guard import check_process
-from isomer.pipeline.frames.seeking import SeekingVideo
+from isomer.pipeline.frames.seeking import KeptFrames, SeekingVideo
 from isomer.pipeline.frames.shot_list import ShotList
 from isomer.pipeline.frames.still_frames import settle_maps
 from isomer.pipeline.frames.video_threads import VideoThreads
@@ -53,7 +53,7 @@ from isomer.pipeline.resuming import skip_to_anchor_before, skip_to_second_ancho
 from isomer.pipeline.stream_networks import StreamNetworks
 from isomer.storage.notes import SHOTS
 from isomer.system.prefetch import prefetch
-from isomer.system.steps import CUTTING, count_items, plan_frames
+from isomer.system.steps import CUTTING, count_items, guess_count, plan_frames
 from isomer.system.timing import timed, timed_items
 
 if TYPE_CHECKING:
@@ -143,11 +143,13 @@ class Stream:
         preset, tracked = self._networks.preset, TrackedVideo(self._networks, task, threads)
         first = max(task.start - (ROPES_REACH if preset.has_ropes else 1), 0)  # the last two steps need earlier maps
 
-        # A file is read once for its cuts, so that each shot can be judged as a whole.
+        # A file is read once for its cuts, so that each shot can be judged as a whole. Most have none, so their
+        # anchors are known, and need no reading of their own.
         if can_read_ahead(video):
-            shots = _list_shots(video, frames, task, threads)
+            kept, anchors = KeptFrames(threads), tracked.expect_anchors(guess_count(video) or 0)
+            shots = _list_shots(video, kept.pick(frames, anchors), task, threads)
             checked = video if isinstance(video, CheckedFrames) else CheckedFrames(cast("Iterable[AnyFrame]", video))
-            maps = tracked.draw_file(SeekingVideo(checked, shots, self._options.window, threads), shots, first)
+            maps = tracked.draw_file(SeekingVideo(checked, shots, self._options.window, threads, kept), shots, first)
         else:
             maps = tracked.draw_arriving(threads.read_ahead(frames))
 

@@ -196,9 +196,14 @@ def plan(step: JobStep, total: int | None, effort: float = 1.0) -> None:
 
 
 def plan_frames(step: JobStep, frames: object, effort: float = 1.0) -> None:
-    """Announce a step with one unit per frame; a source or a collection tells how many there are."""
+    """Announce a step with one unit per frame."""
     if job := get_job():
-        job.plan(step, len(frames) if isinstance(frames, Sized) else getattr(frames, "count", None), effort)
+        job.plan(step, guess_count(frames), effort)
+
+
+def guess_count(frames: object) -> int | None:
+    """Return the number of frames that a source or a collection states, if it does."""
+    return len(frames) if isinstance(frames, Sized) else getattr(frames, "count", None)
 
 
 def advance(step: JobStep, done: int, total: int | None = None) -> None:

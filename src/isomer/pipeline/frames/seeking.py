@@ -1,8 +1,8 @@
 """The frames of a video in any order, for the tracker's passes. They are read again, so the memory stays flat."""
 
 from collections import deque
-from collections.abc import Callable, Generator, Iterator
-from functools import lru_cache
+from collections.abc import Callable, Container, Generator, Iterable, Iterator
+from functools import lru_cache, partial
 from threading import Lock
 from weakref import WeakValueDictionary
 
@@ -14,10 +14,29 @@ from isomer.objects.cropping import crop_frames
 from isomer.pipeline.frames.checked_frames import CheckedFrames
 from isomer.pipeline.frames.shot_list import ShotList
 from isomer.pipeline.frames.video_threads import VideoThreads
+from isomer.system.once import RecentValues
 
 _MAX_SKIP = 64  # frames of a video file that are decoded to reach a later one; seeking decodes about as many
 _BEHIND = 5  # frames that a cursor keeps, because a frame is mostly needed with its neighbors
 _KEPT_FRAMES = 32  # that were asked for last: the anchors, and the frames to which their flow goes
+
+
+class KeptFrames:
+    """The frames of a video that were used last, with a smaller image if they are very large."""
+
+    def __init__(self, threads: VideoThreads) -> None:
+        self._shrink, self._frames = threads.shrink, RecentValues[Frame](_KEPT_FRAMES)
+
+    def get(self, position: int, read_frame: Callable[[], Frame]) -> Frame:
+        """Return a frame; it is read only if it is not kept."""
+        return self._frames.get(position, lambda: self._shrink(read_frame()))
+
+    def pick(self, frames: Iterable[Frame], positions: Container[int]) -> Iterator[Frame]:
+        """Yield all frames of the video, and keep those at some positions."""
+        for position, frame in enumerate(frames):
+            if position in positions:
+                self.get(position, frame.replace)
+            yield frame
 
 
 class SeekingVideo:
@@ -28,13 +47,16 @@ class SeekingVideo:
         shots: What a first reading has found.
         crop: The user's crop.
         threads: Exchanges large images for smaller ones.
+        kept: What that reading has kept.
     """
 
-    def __init__(self, frames: CheckedFrames, shots: ShotList, crop: Window | None, threads: VideoThreads) -> None:
+    def __init__(
+        self, frames: CheckedFrames, shots: ShotList, crop: Window | None, threads: VideoThreads, kept: KeptFrames
+    ) -> None:
         ahead, in_order = _Cursor(frames, shots, crop), _Cursor(frames, shots, crop)
         threads.callback(ahead.close)
         threads.callback(in_order.close)
-        self._read_ahead = lru_cache(_KEPT_FRAMES)(lambda position: threads.shrink(ahead.read(position)))
+        self._read_ahead = lambda position: kept.get(position, partial(ahead.read, position))
         self._read_in_order = lru_cache(_BEHIND)(lambda position: threads.park(in_order.read(position)))
         self._held = WeakValueDictionary[int, Frame]()
 

@@ -24,6 +24,7 @@ from isomer.storage.notes import IDENTITIES
 from isomer.system.prefetch import Stages
 from isomer.system.steps import FINDING, advance
 from isomer.system.timing import timed, timed_items
+from isomer.tracking.anchors import spread_anchors
 from isomer.tracking.drawing import IntervalDrawer
 from isomer.tracking.passes import ShotTracker
 from isomer.tracking.references import Finder
@@ -56,6 +57,11 @@ class TrackedVideo:
         if self._identities and (note := task.notes.read(IDENTITIES)):
             self._identities.restore(note)
         self._steps: int | None = 0  # that are done; None once the first frames are being drawn
+
+    def expect_anchors(self, count: int) -> set[int]:
+        """Return the positions of the frames that the tracker reads first, if so many frames are one shot."""
+        anchors = spread_anchors(range(count), self._rules) if count else []
+        return {n for anchor in anchors for n in self._networks.inputs.list_needed(range(count), anchor)}
 
     def draw_file(self, video: SeekingVideo, shots: ShotList, start: int) -> Iterator[FrameMaps]:
         """Return the maps from a position on, of a video that can be read ahead. Each shot is judged as a whole."""
