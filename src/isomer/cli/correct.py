@@ -71,10 +71,11 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 
 def run(arguments: argparse.Namespace) -> int:
     """Change the corrections of the project file and print which frames they reach, or draw the meanings of a point."""
+    from isomer.storage.project import locate_project
     from isomer.system.replacing import allow_overwriting
 
     _check_combination(arguments)
-    path = _find_project(arguments)
+    path = locate_project(local_path(arguments.project))
     options = VideoOptions.from_dict(vars(arguments) | {"start": None, "end": None})  # these two limit corrections
     may_replace_sheet = confirm_overwrite(arguments, arguments.sheet, arguments.meanings)
     with allow_overwriting(may_replace_sheet):
@@ -125,7 +126,7 @@ def _correct(arguments: argparse.Namespace, path: Path, options: VideoOptions) -
                     write_sheet(draw_correction_sheet(opened.frames, opened.results, everything, first))
             entries = list_corrections(path, options)
         deleted_entries = [entry for entry in earlier_entries if entry["number"] in deleted]
-        _print_changes(arguments, path, before, entries, numbers, deleted_entries)
+        _print_changes(arguments, path, replace(before, objects=after.objects), entries, numbers, deleted_entries)
         print(end="", flush=True)
 
 
@@ -178,32 +179,19 @@ def _show_meanings(arguments: argparse.Namespace, path: Path, options: VideoOpti
         print_next_step(arguments, "to take one, give its number", *command)
 
 
-def _find_project(arguments: argparse.Namespace) -> Path:
-    from isomer.storage.project import is_project, project_beside
-
-    path = local_path(arguments.project)
-    return path if is_project(path) or path.suffix == ".json" else project_beside(path)
-
-
 def _read_or_create(arguments: argparse.Namespace, path: Path, options: VideoOptions) -> Project:
-    """Return the project at a path. If the input is a video that has none yet, it is segmented first."""
+    """Return the project at a path. If the input is a video that has none yet, it gets one first."""
     from isomer.pipeline import find_objects
-    from isomer.storage.project import find_video, read_project
-    from isomer.storage.project_video import is_same_video
+    from isomer.pipeline.first_results import read_or_create_project
 
-    video = local_path(arguments.project)
-    if video == path:
-        return read_project(path)
-    if not path.exists():
+    given = local_path(arguments.project)
+    if given != path and not path.exists():
         needs_corrections = arguments.list or arguments.sheet or _find_option_of_last(arguments)
         if arguments.undo or arguments.delete or (needs_corrections and not arguments.marks):
-            raise InputError(f"{video}: has no corrections yet; make one with --add or --remove")
-        find_objects(video, options, path)
-    project = read_project(path)
-    is_copy = video.exists() and is_same_video(video, project.sample)
-    if not is_copy and find_video(path, project).resolve() != video.resolve():
-        raise InputError(f"{path}: is the project of another video; rename it, or give a project file")
-    return project
+            raise InputError(f"{given}: has no corrections yet; make one with --add or --remove")
+        if not arguments.marks:  # the user will edit the file, so it has to list the objects
+            find_objects(given, options, path)
+    return read_or_create_project(path, given, options)
 
 
 def _changes_corrections(arguments: argparse.Namespace) -> bool:

@@ -84,6 +84,11 @@ class Correction:
         return bool(self.add or self.remove or self.box or self.mask or self.brush)
 
     @property
+    def needs_ids(self) -> bool:
+        """Whether it is about a certain object, and not only about the place of a click or a stroke."""
+        return bool(self.box or self.mask or self.object_id or self.redraw or self.select or self.for_cover)
+
+    @property
     def is_empty_mask(self) -> bool:
         """Whether it is only a mask without an object. That empties its frame, and those up to `start` and `end`."""
         if not self.mask or self.add or self.remove or self.box:

@@ -7,14 +7,13 @@ from dataclasses import replace
 from functools import partial
 from pathlib import Path
 
-from isomer.corrections.history import turn_into_patches
 from isomer.errors import ArgumentError
 from isomer.media import Frame, FrameSource, OutputFormat
 from isomer.media.reading.pipe import is_input_pipe
 from isomer.media.writing.frames import FrameCount
 from isomer.options import VideoOptions
 from isomer.pipeline.projects import check_options, open_project, write_project
-from isomer.pipeline.store import finish_tracking, open_session
+from isomer.pipeline.store import take_over_corrections
 from isomer.pipeline.writing import segment_to_outputs
 from isomer.storage import Results
 from isomer.storage.project import find_video, has_corrections, project_beside, read_project
@@ -80,12 +79,5 @@ def correct_other_results(
     `chosen` has the IDs of the object at `at`, which stays even if a correction has removed it.
     """
     reading = VideoOptions(max_pixels=options.max_pixels, backend=options.backend, device=options.device)
-    with (
-        open_project(path, reading, video=video) as opened,
-        opened.results.copy() as stored,
-        open_session(frames, results, options) as session,
-    ):
-        turn_into_patches(stored, 1)
-        for number in range(1, len(stored.steps)):
-            session.take_over(stored, number, chosen)
-            finish_tracking(session)
+    with open_project(path, reading, video=video) as opened:
+        take_over_corrections(frames, results, opened.results, options, chosen)

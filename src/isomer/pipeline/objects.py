@@ -54,6 +54,7 @@ def find_objects(
         if out is not None:
             raise InputError(f"{video}: is a project already; to duplicate it, copy its .json and .zip files")
         refuse_other_results(options, read_project(video), ("threshold",))
+    options = replace(options, objects=True)
     with show_progress(progress), allow_overwriting(overwrite), ExitStack() as stack:
         if out is not None:
             stack.enter_context(lock_project(Path(out)))
@@ -82,7 +83,7 @@ def _open_listed(frames: FrameSource, options: VideoOptions, stack: ExitStack) -
     if project and has_requested_masks(project, options):
         whole = replace(options, start=None, end=None)
         return stack.enter_context(open_project(project, whole, video=frames.path)).results
-    results = stack.enter_context(create_results(frames, replace(options, objects=True)))
+    results = stack.enter_context(create_results(frames, options))
     if project:
         correct_other_results(project, frames.path, frames, results, options)
     return results
@@ -93,7 +94,7 @@ def _open_saved(path: Path, frames: FrameSource, options: VideoOptions, overwrit
     made_from = fingerprint_model(options) if list_own_model_files(options) else None
     if not overwrite and keeps_project(path, frames.path, options, made_from):
         return stack.enter_context(open_project(path, options, video=frames.path)).results
-    results = stack.enter_context(create_results(frames, replace(options, objects=True)))
+    results = stack.enter_context(create_results(frames, options))
     with_terms = replace(options, commercial=options.has_free_weights)
     save_project(path, results, frames, with_terms, made_from=made_from)
     return results

@@ -3,7 +3,7 @@
 import logging
 import warnings
 from collections.abc import Collection, Iterator, Mapping, Sequence
-from contextlib import contextmanager, suppress
+from contextlib import ExitStack, contextmanager, suppress
 from dataclasses import dataclass, replace
 from fractions import Fraction
 from pathlib import Path
@@ -30,6 +30,7 @@ from isomer.objects.video_objects import VideoObjects, label_shape
 from isomer.options import VideoOptions
 from isomer.options.object_selector import list_names, parse_time
 from isomer.options.option_group import get_options
+from isomer.pipeline.first_results import add_ids, lacks_ids, read_or_create_project
 from isomer.pipeline.migration import back_up_project, migrate_project
 from isomer.pipeline.points import has_points, select_at_points
 from isomer.pipeline.selection import Selection, resolve_selection
@@ -40,6 +41,7 @@ from isomer.storage.project import (
     Project,
     default_project_path,
     find_video,
+    locate_project,
     lock_project,
     read_project,
     save_project,
@@ -47,7 +49,7 @@ from isomer.storage.project import (
 from isomer.storage.project_video import is_same_video
 from isomer.storage.replacing import keeps_project
 from isomer.storage.results import Origin, Results
-from isomer.system.files import FileTransaction, report_write_errors
+from isomer.system.files import FileTransaction, report_write_errors, undo_on_error
 from isomer.system.fingerprint import fingerprint
 from isomer.system.progress import show_progress
 from isomer.system.spool import Spool
@@ -123,19 +125,22 @@ def open_project(
     with show_progress(progress):
         stored = _open_results(path, project, frames, options)
     with stored:
-        if has_listed(stored, project.corrections):
+        gets_ids = lacks_ids(stored, project, options)
+        if has_listed(stored, project.corrections) and not gets_ids:
             yield OpenProject(project, frames, stored)
             return
-        with stored.copy() as results:
+        with ExitStack() as stack:
             with show_progress(progress):
+                results = stack.enter_context(add_ids(frames, stored, options) if gets_ids else stored.copy())
                 apply_corrections(project, results, frames, options)
             stored.close()  # Windows replaces no open file
             # In a read-only folder, or if the project has changed meanwhile, they are tracked again the next time.
             with suppress(InputError), lock_project(path), FileTransaction() as transaction, report_write_errors(path):
                 if read_project(path) == project:
                     results.save(transaction.file(default_project_path(path)))
-                    if 1 < project.format < PROJECT.number:  # an earlier Isomer would overlook the patches
-                        transaction.file(path).write_text(replace(project, format=PROJECT.number).to_json(), "utf-8")
+                    if gets_ids or 1 < project.format < PROJECT.number:  # an earlier Isomer would overlook the patches
+                        renewed = replace(project, format=PROJECT.number, objects=results.listed_objects)
+                        transaction.file(path).write_text(renewed.to_json(), "utf-8")
             yield OpenProject(project, frames, results)
 
 
@@ -173,7 +178,7 @@ def add_corrections(
     """Add corrections to a project, or undo, delete or limit some that it has; follow them, and store the masks.
 
     Args:
-        path: Path of the project file.
+        path: Path of the project file, or of a video, which gets a project with the masks of the run before.
         corrections: Corrections to add. One that the project has already, as when a script is run again, stays in its
             place and only takes a new `start` and `end`, if it has any.
         undo: Whether to remove the last correction first.
@@ -190,9 +195,9 @@ def add_corrections(
             written, or another command or an editor changes the corrections meanwhile.
         ArgumentError: A correction has the ID of no object and not the next free one.
     """
-    path, options = Path(path), options or VideoOptions()
-    with lock_project(path):
-        before = read_project(path)
+    given, path, options = Path(path), locate_project(Path(path)), options or VideoOptions()
+    with lock_project(path), undo_on_error(path):
+        before = read_or_create_project(path, given, options)
         _check_weights(options, before)
         if undo and not before.corrections:
             raise InputError(f"{path}: has no correction to undo")
@@ -212,7 +217,7 @@ def add_corrections(
         with (
             show_progress(progress),
             _open_results(path, before, frames, options) as stored,
-            stored.draft() as results,
+            add_ids(frames, stored, options) if lacks_ids(stored, project, options) else stored.draft() as results,
             FileTransaction() as transaction,
         ):
             apply_corrections(project, results, frames, options, new=len(kept))
@@ -221,6 +226,7 @@ def add_corrections(
                 results.save(transaction.file(default_project_path(path)))
                 stored.close()  # Windows replaces no open file
                 project = _read_edits(path, before).with_corrections(project.corrections)  # as late as possible
+                project = replace(project, objects=project.objects or results.listed_objects)
                 transaction.file(path).write_text(project.to_json(), encoding="utf-8")
     if backup:
         warnings.warn(
@@ -391,7 +397,7 @@ def _open_results(path: Path, project: Project, frames: FrameSource, options: Vi
         if not results.has_objects or tuple(results.frame_times) != project.frame_times:
             zip_path = default_project_path(path)
             raise InputError(f"{zip_path}: has other frames than {path.name}; restore the original files")
-        results.rename_objects(_find_new_names(path, project.objects, results.steps[0].objects))
+        results.rename_objects(_find_new_names(path, project.objects, results.listed_objects))
     except InputError:
         results.close()
         raise

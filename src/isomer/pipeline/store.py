@@ -3,7 +3,7 @@
 import logging
 import warnings
 from collections import deque
-from collections.abc import Callable, Generator, Iterable, Iterator
+from collections.abc import Callable, Collection, Generator, Iterable, Iterator
 from contextlib import ExitStack, closing
 from dataclasses import replace
 from functools import cached_property
@@ -12,6 +12,7 @@ from pathlib import Path
 import numpy as np
 from numpy.typing import NDArray
 
+from isomer.corrections.history import turn_into_patches
 from isomer.corrections.session import Session
 from isomer.errors import InputError, collect_warnings
 from isomer.flow import ANCHOR_INTERVAL, Flow
@@ -87,12 +88,10 @@ class Store(ExitStack):
         results.origin = find_origin(options)
         results.searched_names = frozenset() if options.window else options.searched_names
         with ExitStack() as stack:
-            wish = self._wish and [sorted(item) if isinstance(item, frozenset) else item for item in self._wish]
-            task = self._has_objects and float(results.threshold), wish, self._point, options.segments_for_hiding
             if self._folder is None:
-                self._work = stack.enter_context(open_cached_work(self.frames, options, task))
+                self._work = stack.enter_context(open_cached_work(self.frames, options, self._task))
                 results.edges_folder = self._work.folder
-            elif key := compute_key(options, task):
+            elif key := compute_key(options, self._task):
                 self._work = StoredWork(self._folder / key)
             self.is_finished = self._is_reused = self._work.restore_finished(results, self._beginnings)
             if self.is_finished:
@@ -104,6 +103,18 @@ class Store(ExitStack):
             stack.enter_context(collect_warnings(self._beginnings.warnings))
             self.push(stack.pop_all())
         return self
+
+    @property
+    def is_cached(self) -> bool:
+        """Whether an earlier run has left all of these results in the cache; ask before entering the context."""
+        with open_cached_work(self.frames, self.options, self._task) as work:
+            return work.is_finished
+
+    @property
+    def _task(self) -> object:
+        """What the maps depend on beside the frames and the options."""
+        wish = self._wish and [sorted(item) if isinstance(item, frozenset) else item for item in self._wish]
+        return self._has_objects and float(self.results.threshold), wish, self._point, self.options.segments_for_hiding
 
     @cached_property
     def stream(self) -> Stream:
@@ -280,9 +291,27 @@ def finish_tracking(session: Session) -> None:
     deque(count_items(CORRECTING, session.track()), maxlen=0)
 
 
-def identify_objects(frames: Iterable[Frame], results: Results, runtime: Runtime = Runtime()) -> None:
-    """Find the cuts of a video, and give IDs to the objects in maps that `results` has from elsewhere."""
-    _identify(frames, add_backward_flow(frames), results, runtime)
+def take_over_corrections(
+    frames: Iterable[Frame], results: Results, corrected: Results, options: VideoOptions, chosen: Collection[int] = ()
+) -> None:
+    """Give results the corrections of others of their video; no correction removes the `chosen` objects."""
+    with corrected.copy() as stored, open_session(frames, results, options) as session:
+        turn_into_patches(stored, 1)
+        for number in range(1, len(stored.steps)):
+            session.take_over(stored, number, chosen)
+            finish_tracking(session)
+
+
+def identify_objects(
+    frames: Iterable[Frame], results: Results, runtime: Runtime = Runtime(), cuts: Collection[int] | None = None
+) -> None:
+    """Give IDs to the objects in maps that `results` has from elsewhere, and find the `cuts` unless they are given."""
+    estimate_flow = BackwardFlow()
+    if cuts is None:
+        flows = add_backward_flow(frames)
+    else:
+        flows = ((frame, estimate_flow(frame, position in cuts)) for position, frame in enumerate(frames))
+    _identify(frames, flows, results, runtime)
 
 
 def _identify(

@@ -173,6 +173,11 @@ def project_beside(video: Path) -> Path:
     return video.parent / ((video.name if video.is_dir() else video.stem) + SUFFIX)
 
 
+def locate_project(given: Path) -> Path:
+    """Return the path of the project file that a user means by that of a project file or of a video."""
+    return given if is_project(given) or given.suffix == ".json" else project_beside(given)
+
+
 def has_corrections(path: Path) -> bool:
     """Return whether there is a project file with corrections, even one that is invalid or of a later Isomer."""
     if not path.is_file():
@@ -211,7 +216,7 @@ def read_project(path: str | Path) -> Project:
     PROJECT.check(path, content)
     if "objects" not in content and content.get(PROJECT.key, 1) > 1:  # the way back from an edit that is refused
         with Results.open(default_project_path(path)) as results:
-            content["objects"] = [obj.to_dict() for step in results.steps[:1] for obj in step.objects]
+            content["objects"] = [obj.to_dict() for obj in results.listed_objects]
     try:
         project = Project.from_dict(content)
     except (AttributeError, KeyError, OverflowError, TypeError, ValueError) as error:
@@ -279,7 +284,7 @@ def save_project(
         sample=sample_video(source.path),
         options=replace(options, **texts),
         frame_times=tuple(results.frame_times),
-        objects=tuple(results.steps[0].objects),
+        objects=results.listed_objects,
         corrections=tuple(results.corrections),
         other_options=_describe_options(options, [name for name in _SEGMENTER_OPTIONS if name not in _OPTIONAL]),
         made_from=made_from,

@@ -32,7 +32,7 @@ from isomer.errors import ArgumentError, InputError, brief, reason
 from isomer.masks import Window, probability_from_uint8, probability_to_uint8, window_box
 from isomer.media.images.files import decode_gray, encode_image
 from isomer.objects.corrections import Correction
-from isomer.objects.tracked_object import FrameTime, LazyMaps, MapSequence
+from isomer.objects.tracked_object import FrameTime, LazyMaps, MapSequence, TrackedObject
 from isomer.objects.video_objects import VideoObjects
 from isomer.options import parse_crop
 from isomer.storage.packed_files import PackedFiles
@@ -71,6 +71,7 @@ class Results:
         deleted: Steps that have been deleted or can no longer be redone, the latest last. A copy lacks them.
         is_tracked: Whether the tracker has drawn the maps of the first step.
         origin: How those maps came about.
+        has_rough_ids: Whether the IDs only serve corrections; see `isomer.pipeline.first_results`.
         searched_names: Names for which the detector has searched all of each frame, so that such objects can be hidden.
         search: Results that were drawn for hiding, which an output needs beside these; see `isomer.pipeline.hiding`.
         edges_folder: Folder in the cache in which outputs keep their edges for the next run; None to keep none.
@@ -91,7 +92,7 @@ class Results:
         self.steps: list[Step] = []
         self.undone: list[Step] = []
         self.deleted: list[Step] = []
-        self.is_tracked = False
+        self.is_tracked = self.has_rough_ids = False
         self.origin = Origin.CUTOUT
         self.searched_names = frozenset[str]()
         self.search: Results | None = None
@@ -125,6 +126,7 @@ class Results:
             self.steps, self.undone = steps[: len(state["steps"])], steps[len(state["steps"]) :]
             self.deleted = [Step.from_dict(step, 0) for step in state.get("deleted", ())]
             self.is_tracked = state.get("edges") == "tracked"
+            self.has_rough_ids = bool(state.get("rough_ids"))
             self.searched_names = frozenset(state.get("searched", ()))
             self.origin = Origin(state.get("origin", Origin.HIDING if self.searched_names else Origin.CUTOUT))
         *lines, _unfinished = self._files.read(_FRAMES).split(b"\n")
@@ -211,6 +213,11 @@ class Results:
     def objects(self) -> VideoObjects:
         """Objects as the last step describes them, with their labels."""
         return VideoObjects(self.steps[-1].objects, self.frame_times, self.labels)
+
+    @property
+    def listed_objects(self) -> tuple[TrackedObject, ...]:
+        """Objects before all corrections, as a project file lists them; none while their IDs are rough."""
+        return tuple(self.steps[0].objects) if self.steps and not self.has_rough_ids else ()
 
     @property
     def corrections(self) -> list[Correction]:
@@ -446,6 +453,8 @@ class Results:
         state["edges"] = "tracked" if self.is_tracked else "network"
         if self.origin is not Origin.CUTOUT:
             state["origin"] = self.origin
+        if self.has_rough_ids:
+            state["rough_ids"] = True
         if self.deleted:
             state["deleted"] = [step.to_dict() for step in self.deleted]
         if self.searched_names:

@@ -42,9 +42,14 @@ class StoredWork(Notes):
     def __init__(self, folder: Path | None = None, may_write: bool = True) -> None:
         self.folder, self.may_write = folder, may_write and folder is not None
 
+    @property
+    def is_finished(self) -> bool:
+        """Whether it has the results of all frames."""
+        return self.folder is not None and is_intact(self.folder / _FINISHED)
+
     def restore_finished(self, results: Results, beginnings: Beginnings) -> bool:
         """Fill empty results if the work is finished, and return whether it is."""
-        if self.folder is None or not is_intact(self.folder / _FINISHED):
+        if not (self.folder and self.is_finished):
             return False
         append_part(self.folder / _FINISHED, results, beginnings)
         return True

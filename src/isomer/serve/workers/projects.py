@@ -65,6 +65,7 @@ def import_project(folder: Path, limits: Limits) -> dict[str, Any]:
         stored, options = opened.results, opened.project.options
         start = stored.frame_times[0].time
         times = [FrameTime(position, frame.time - start) for position, frame in enumerate(stored.frame_times)]
+        stored.has_rough_ids = False  # the page shows them, so they have to last
         results = stored.at_step(len(stored.corrections)).copy(job_results(folder), times)
         selected = stored.objects.select(options.keep, options.drop)
     dropped = None if selected is None else [obj.id for obj in results.objects.objects if obj.id not in selected]
