@@ -29,7 +29,14 @@ _log = logging.getLogger(__name__)
 
 
 def load_network(
-    name: str, runtime: Runtime, part: str = "", *, threads: int | None = None, streams: int = 1, is_light: bool = False
+    name: str,
+    runtime: Runtime,
+    part: str = "",
+    *,
+    threads: int | None = None,
+    streams: int = 1,
+    is_light: bool = False,
+    has_one_shape: bool = False,
 ) -> NetworkFunction:
     """Load a network. Where it fails its self-test, another device, precision or backend runs it, with a note.
 
@@ -41,6 +48,7 @@ def load_network(
         streams: Number of calls that OpenVINO computes at once, each with its share of these threads.
         is_light: Whether it has no attention among many cells. It then runs as fast without the kernels that OpenVINO
             joins from several layers, and these take half of the time and of the memory of loading it.
+        has_one_shape: Whether it gets inputs of one shape, although others use it with many; see `Way.has_open_shapes`.
 
     Raises:
         InputError: The weights cannot be downloaded.
@@ -51,7 +59,8 @@ def load_network(
     load = prepare_graph(graph, threads, streams, is_light)
 
     def load_on_cpu(precision: str = runtime.precision) -> NetworkFunction:
-        return _load_on_cpu(graph, list_ways(graph, replace(runtime, precision=precision)), load)
+        groups = list_ways(graph, replace(runtime, precision=precision))
+        return _load_on_cpu(graph, [ways for ways in groups if not (has_one_shape and ways[0].has_open_shapes)], load)
 
     if target is None:
         _note_missing_device(runtime.device)

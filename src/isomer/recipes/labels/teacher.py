@@ -9,7 +9,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from isomer.runtime.network import NetworkFunction
-from isomer.runtime.networks.sam2 import SIDE_STEP, Features, Sam2
+from isomer.runtime.networks.sam2 import PLAIN_DECODER, SIDE_STEP, Features, Sam2
 from isomer.system.files import atomic_path
 
 # Sides of the input in pixels. They are multiples of the encoder's largest attention window.
@@ -34,7 +34,8 @@ class Teacher(Sam2):
         if model:
             from isomer.recipes.sam2_parts import load_parts
 
-            self._large: dict[str, NetworkFunction] = load_parts(model)
+            parts = load_parts(model)
+            self._large: dict[str, NetworkFunction] = parts | {PLAIN_DECODER: parts["decoder"]}
 
     def encode(self, image: NDArray[np.uint8], side: int = _PACKAGED_SIDE) -> Features:
         """Return the features of an RGB image, rounded to 16 bits like the stored ones."""

@@ -3,7 +3,7 @@
 The weights are in the package, see `weights/sam2.md`.
 """
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from copy import copy
 from enum import IntEnum
 from functools import cache, partial
@@ -27,6 +27,8 @@ SMALL_SIDE = SIDE_STEP
 """Side of the small images, which take a quarter of the time."""
 MASK_SIDE = SIDE // 4
 """Side of the masks that the network returns for it."""
+PLAIN_DECODER = "plain decoder"
+"""The decoder for one object without points, which is all that tracking needs. For that one shape it is faster."""
 _LIGHT_PARTS = "memory_encoder", "decoder"
 _PARTS = "encoder", "memory_attention", *_LIGHT_PARTS
 _MAX_INTERPOLATED = 1.5  # reduction up to which cubic interpolation keeps a third of a line of one pixel
@@ -93,8 +95,8 @@ class Sam2:
         self._runtime = runtime
         # Large images pass each part one after the other. Small ones run side by side, one on each core.
         load, streams = partial(load_network, "sam2", runtime), count_streams()
-        self._large = {part: load(part, threads=count_threads(), is_light=part in _LIGHT_PARTS) for part in _PARTS}
-        self._small = {part: load(part, threads=streams, streams=streams, is_light=True) for part in _PARTS}
+        self._large = _load_parts(partial(load, threads=count_threads()), _LIGHT_PARTS)
+        self._small = _load_parts(partial(load, threads=streams, streams=streams), _PARTS)
 
     def with_own_encoder(self) -> Sam2:
         """Return the network for a side that is rarely needed: its 250 MB are free again once it is dropped."""
@@ -144,7 +146,8 @@ class Sam2:
             "mask": cv2.resize(mask, (first.mask_side,) * 2, interpolation=cv2.INTER_AREA),
             "points": np.array([prompt or [(0, 0, PointKind.NOTHING)] for prompt in points], np.float32),
         }
-        answers = zip(*self._get_part("decoder", first.side)(inputs), strict=True)
+        part = PLAIN_DECODER if len(points) == 1 and not points[0] else "decoder"
+        answers = zip(*self._get_part(part, first.side)(inputs), strict=True)
         return [
             [Proposal(logits[n], float(qualities[n]), pointers[n], bool(visibility > 0)) for n in range(4)]
             for logits, qualities, pointers, visibility in answers
@@ -166,6 +169,11 @@ class Sam2:
 
     def _get_part(self, part: str, side: int) -> NetworkFunction:
         return (self._small if side == SMALL_SIDE else self._large)[part]
+
+
+def _load_parts(load: Callable[..., NetworkFunction], light_parts: Sequence[str]) -> dict[str, NetworkFunction]:
+    parts = {part: load(part, is_light=part in light_parts) for part in _PARTS}
+    return parts | {PLAIN_DECODER: load("decoder", is_light=True, has_one_shape=True)}
 
 
 def _to_square(image: NDArray[np.uint8], side: int) -> NDArray[np.uint8]:
