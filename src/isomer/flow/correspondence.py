@@ -193,7 +193,7 @@ class FlowStep:
 
 
 def match_interval(
-    frames: Sequence[Frame], grays: list[NDArray[np.uint8]], estimate: Callable[[int, int], FlowStep]
+    frames: Sequence[Frame], grays: list[NDArray[np.uint8]], estimate: Callable[[int, int], FlowStep], start: int = 0
 ) -> KeyFrameInterval:
     """Return the interval between two key frames.
 
@@ -201,8 +201,9 @@ def match_interval(
         frames: The frames between them.
         grays: Their gray images, with those of the key frames at both ends.
         estimate: Returns the step from one of these to an earlier one, given their indices.
+        start: Position of the first key frame. Intervals that overlap have their steps in common, if they give it.
     """
-    stops, steps = zip(*_link_steps(len(grays) - 1, estimate), strict=True)
+    stops, steps = zip(*_link_steps(len(grays) - 1, estimate, start), strict=True)
     flow, confidence, _ = steps[0].backward
     to_itself = Correspondence(np.zeros_like(flow), confidence)
     to_before = [to_itself, *accumulate((step.backward for step in steps), _join)]
@@ -211,9 +212,10 @@ def match_interval(
     return KeyFrameInterval(_enlarge(to_after[0]), _enlarge(to_before[-1]), IntermediateFrames(frames, grays, links))
 
 
-def _link_steps(last: int, estimate: Callable[[int, int], FlowStep]) -> Iterator[tuple[int, FlowStep]]:
+def _link_steps(last: int, estimate: Callable[[int, int], FlowStep], position: int) -> Iterator[tuple[int, FlowStep]]:
     """Yield the last frame of each step, as a number, and the step; long ones lose fast objects."""
-    for start, stop in pairwise([*range(0, last, _CALM_STEP if last > CALM_DISTANCE else 1), last]):
+    length = _CALM_STEP if last > CALM_DISTANCE else 1
+    for start, stop in pairwise([0, *range(length - position % length, last, length), last]):
         step = estimate(stop, start)
         if stop - start == 1 or step.is_reliable:
             yield stop, step

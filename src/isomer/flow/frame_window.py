@@ -88,7 +88,7 @@ class FrameWindow(ABC):
                 self._steps[step] = FlowStep(matcher.link(self._grays[step[1]], self._grays[step[0]]), reduction=2)
             return self._steps[step]
 
-        return match_interval(frames[1:-1], [self._grays[n] for n in range(start, end + 1)], estimate)
+        return match_interval(frames[1:-1], [self._grays[n] for n in range(start, end + 1)], estimate, start)
 
     def _drop_unused(self) -> None:
         used = {position for start, end in self._matches for position in range(start, end + 1)}
