@@ -29,11 +29,11 @@ import numpy as np
 import whole
 
 from isomer.errors import InputError
+from isomer.flow.shot import Shot
 from isomer.flow.warp import resize_map
 from isomer.masks import Probability
 from isomer.media import Frame, open_frames
 from isomer.media.images.files import read_gray
-from isomer.pipeline.frames.seeking import SeekingShot
 from isomer.pipeline.maps.map_memory import MapMemory
 from isomer.pipeline.stream_networks import StreamNetworks
 
@@ -106,7 +106,7 @@ class Voter:
     def _vote(self, frames: Sequence[Frame], position: int) -> Probability:
         """Return the vote of one of some frames; the others give it its flow."""
         networks = self._networks
-        inputs = networks.inputs.create_in_shot(SeekingShot(frames.__getitem__, range(len(frames))), position)
+        inputs = networks.inputs.create_in_shot(Shot(frames.__getitem__, range(len(frames))), position)
         memory = MapMemory(key_interval=1)
         return memory.update(inputs, partial(networks.predict, inputs), backward=None, frames=0)
 

@@ -24,12 +24,12 @@ import numpy as np
 import whole
 from numpy.typing import NDArray
 
+from isomer.flow.shot import Shot
 from isomer.flow.warp import resize_map
 from isomer.masks import Logits
 from isomer.media import Frame, open_frames
 from isomer.media.images.files import read_gray
 from isomer.options import SegmenterOptions
-from isomer.pipeline.frames.seeking import SeekingShot
 from isomer.pipeline.frames.shot_list import split_into_spans
 from isomer.pipeline.maps.main_maps import prepare_vote
 from isomer.pipeline.stream_networks import StreamNetworks
@@ -119,7 +119,7 @@ class Replay:
                 yield from self._replay_shot(list(frames), key, video)
 
     def _replay_shot(self, shot: Sequence[Frame], key: str, video: Video) -> Iterator[tuple[Frame, Logits]]:
-        frames, rules = SeekingShot(shot.__getitem__, range(len(shot))), self._rules
+        frames, rules = Shot(shot.__getitem__, range(len(shot))), self._rules
         finder = Finder(frames, self._sam, rules.side)
 
         def vote(position: int) -> Reference:

@@ -25,7 +25,9 @@ from isomer.tracking.outlines import outline_box
 
 def open_shot(speed, count):
     frames, truth = zip(*render_boxes([MovingBox(RED, (70, 80), lambda n: (10 + speed * n, 60))], count), strict=True)
-    return Shot(lambda positions: (frames[n - 100].image for n in positions), range(100, 100 + count)), truth
+    return Shot.from_images(
+        lambda positions: (frames[n - 100].image for n in positions), range(100, 100 + count)
+    ), truth
 
 
 def count_key_frames(color_sam, **options):

@@ -5,8 +5,8 @@ import pytest
 from drawn_objects import BLUE, RED, ColorBackend, MovingBox, render_boxes
 
 from isomer import Segmenter
+from isomer.flow.shot import Shot
 from isomer.masks import iou
-from isomer.pipeline.frames.seeking import SeekingShot
 from isomer.tracking.agreement import sharpen
 from isomer.tracking.close_up import WHOLE_FRAME
 from isomer.tracking.references import Finder, Reference
@@ -68,7 +68,7 @@ def test_best_does_not_keep_in_an_anchor_what_only_its_finer_close_up_takes(colo
     boxes = [MovingBox(RED, (70, 90), lambda n: (30, 50)), MovingBox(BLUE, (50, 90), lambda n: (100, 50))]
     [(frame, truth)] = render_boxes(boxes, 1)
     color_sam.encode = confuse_the_colors
-    finder = Finder(SeekingShot(lambda _: frame, range(1)), color_sam, 672)
+    finder = Finder(Shot(lambda _: frame, range(1)), color_sam, 672)
     [drawn] = sharpen(finder, [Reference.from_mask(0, WHOLE_FRAME, truth == 1)], Rules(), run_in_turn)
     assert color_sam.sides == [672]
     assert iou(drawn.mask, truth == 1) > 0.9

@@ -85,5 +85,5 @@ class Workspace:
         self._clicks.clear()
 
     def _create_tracker(self, positions: range) -> WholeObjectTracker:
-        shot, is_for_hiding = Shot(self._read_images, positions), self.results.origin is Origin.HIDING
+        shot, is_for_hiding = Shot.from_images(self._read_images, positions), self.results.origin is Origin.HIDING
         return WholeObjectTracker(self.sam, shot, self._preset, self._runtime, is_for_hiding=is_for_hiding)

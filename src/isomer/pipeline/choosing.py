@@ -1,29 +1,20 @@
 """Find the objects of a video with the detector, and choose those to track."""
 
 import math
-from collections.abc import Iterable
-from functools import partial
-from itertools import starmap
+from collections.abc import Sequence
 
 import numpy as np
 
 from isomer.flow.shot import Shot
-from isomer.masks import Window
-from isomer.media import Frame
-from isomer.media.bars import mark_bars
-from isomer.objects.cropping import CroppedFrame, crop_frames
 from isomer.objects.detection.choice import Choice, Wish, choose
 from isomer.objects.detection.detected_objects import DetectedObject, link_sightings
 from isomer.objects.detection.sightings import detect_in_frame, is_named_again, search_closely
 from isomer.objects.rules import RULES
-from isomer.objects.tracked_object import FrameTime
 from isomer.options import VideoOptions
 from isomer.options.object_names import find_name
 from isomer.options.object_selector import list_names
-from isomer.pipeline.frames.checked_frames import CheckedFrames, validate_frames
 from isomer.runtime import Runtime
 from isomer.runtime.networks.detector import load_detector
-from isomer.storage.shots import list_shots, read_images
 from isomer.system.steps import SEARCHING, advance
 from isomer.tracking.anchors import list_anchors
 from isomer.tracking.rules import Rules
@@ -31,30 +22,30 @@ from isomer.tracking.rules import Rules
 _MIN_SAMPLES = 3  # frames of a shot in which objects are sought; the quality `fast` needs only one
 
 
-def choose_objects(frames: Iterable[Frame], options: VideoOptions, wish: Wish) -> list[Choice]:
-    """Find the objects of each shot, and return the choice among them. The frames are read often, so they should seek.
+def choose_objects(shots: Sequence[Shot], options: VideoOptions, wish: Wish) -> list[Choice]:
+    """Find the objects of each shot, and return the choice among them.
 
     Raises:
         InputError: The detector cannot be downloaded, or finds nothing of a name to keep.
     """
     detect = load_detector(Runtime.from_options(options))
-    times, shots = list_cropped_shots(frames, options)
+    total = shots[-1].positions.stop if shots else 1
 
-    def find_in_shot(positions: range, window: Window | None) -> list[DetectedObject]:
-        shot, sightings = Shot(partial(read_images, CheckedFrames(frames, window), times), positions), []
-        samples = _select_samples(positions, 1 if options.quality == "fast" else _MIN_SAMPLES)
+    def find_in_shot(shot: Shot) -> list[DetectedObject]:
+        sightings = []
+        samples = _select_samples(shot.positions, 1 if options.quality == "fast" else _MIN_SAMPLES)
         sampled = ((position, detect_in_frame(shot, position, detect)) for position in samples)
         for position, found in search_closely(shot, detect, wish.hidden) if wish.hidden else sampled:
             sightings.append(found)
-            advance(SEARCHING, position, len(times))
+            advance(SEARCHING, position, total)
         objects = link_sightings(sightings)
         for obj in objects:
             if obj.name in (wish.keep | wish.drop) - wish.hidden and RULES.certainty <= obj.confidence < RULES.proof:
                 obj.is_doubted = not is_named_again(obj, shot, detect)
         return objects
 
-    objects = list(starmap(find_in_shot, shots.items()))
-    advance(SEARCHING, len(times))
+    objects = list(map(find_in_shot, shots))
+    advance(SEARCHING, total, total)
     return [choice for choices in choose(objects, wish) for choice in choices]
 
 
@@ -67,22 +58,6 @@ def _select_samples(positions: range, fewest: int) -> list[int]:
     count = max(math.ceil(len(positions) / Rules.max_spacing), fewest)
     middles = (positions[(2 * part + 1) * len(positions) // (2 * count)] for part in range(count))
     return sorted({int(anchors[np.abs(anchors - middle).argmin()]) for middle in middles})
-
-
-def list_cropped_shots(
-    frames: Iterable[Frame], options: VideoOptions
-) -> tuple[list[FrameTime], dict[range, Window | None]]:
-    """Return the times of all frames, and the shots as the tracker gets them, each with its part of the frame."""
-    windows: list[Window | None] = []
-
-    def note(frame: Frame) -> Frame:
-        windows.append(frame.window if isinstance(frame, CroppedFrame) else None)
-        return frame
-
-    checked = validate_frames(frames)
-    marked = mark_bars(checked) if options.bars and not options.segments_for_hiding else checked
-    times, shots = list_shots(map(note, crop_frames(marked, options.window)))
-    return times, {positions: windows[positions.start] for positions in shots}
 
 
 def read_wish(options: VideoOptions, only_selected: bool) -> Wish:

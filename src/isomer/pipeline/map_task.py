@@ -1,9 +1,11 @@
 """What is asked of a `Stream` for one video."""
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from typing import NamedTuple
 
+from isomer.flow.shot import Shot
 from isomer.masks import Window
+from isomer.objects.detection.choice import Choice
 from isomer.storage.notes import Notes
 from isomer.tracking.prompts import Search
 
@@ -16,6 +18,7 @@ class MapTask(NamedTuple):
         has_flow: Whether to estimate the flow to the frame before.
         is_live: Whether each frame leaves at once, with the networks' newest result.
         search: The prompts for the tracker.
+        choose_objects: Returns the `choices` of that search, given the shots. The video is then read several times.
         is_for_hiding: Whether the objects are to be hidden. The tracker keeps rather too much of them then, no guess
             of bars or a screen limits them, and a live map also has all that has changed since the networks read the
             frame. See `isomer.options.hiding`.
@@ -30,6 +33,7 @@ class MapTask(NamedTuple):
     has_flow: bool = False
     is_live: bool = False
     search: Search = Search()
+    choose_objects: Callable[[Sequence[Shot]], Sequence[Choice]] | None = None
     is_for_hiding: bool = False
     start: int = 0
     first_position: int = 0

@@ -3,7 +3,7 @@
 import logging
 import warnings
 from collections import deque
-from collections.abc import Callable, Collection, Generator, Iterable, Iterator
+from collections.abc import Callable, Collection, Generator, Iterable, Iterator, Sequence
 from contextlib import ExitStack, closing
 from dataclasses import replace
 from functools import cached_property
@@ -17,10 +17,11 @@ from isomer.corrections.session import Session
 from isomer.errors import InputError, collect_warnings
 from isomer.flow import ANCHOR_INTERVAL, Flow
 from isomer.flow.backward import BackwardFlow, add_backward_flow
+from isomer.flow.shot import Shot
 from isomer.masks import probability_from_uint8
 from isomer.media import Frame
 from isomer.media.frame import seek_frames
-from isomer.objects.detection.choice import read_choices, write_choices
+from isomer.objects.detection.choice import Choice, read_choices, write_choices
 from isomer.objects.frame_maps import Beginnings, FrameMaps
 from isomer.objects.regions.video_tracker import VideoTracker
 from isomer.objects.tracked_object import FrameTime, objects_in
@@ -167,7 +168,8 @@ class Store(ExitStack):
                 yield FrameMaps(marked, *stored, position in shots, hair=results.read_hair(position))
 
         is_for_hiding = self.options.segments_for_hiding
-        task = MapTask(self._has_objects, search=self._search(), is_for_hiding=is_for_hiding, start=start, notes=work)
+        task = MapTask(self._has_objects, is_for_hiding=is_for_hiding, start=start, notes=work)
+        task = self._add_search(task)
         if start and not results.is_tracked:
             first = _find_warm_up(results)
             task = task._replace(first_position=first, pictures=results.pictures[first:])
@@ -179,17 +181,20 @@ class Store(ExitStack):
                 yield maps
                 del maps  # large frames fill the memory
 
-    def _search(self) -> Search:
-        """Return the sources of the tracker's objects; the detector searches the whole video for them."""
-        if not self._wish:
-            return Search(point=self._point)
+    def _add_search(self, task: MapTask) -> MapTask:
+        """Return a task with the sources of the tracker's objects; the detector searches the whole video for them."""
+        if not (wish := self._wish):
+            return task._replace(search=Search(point=self._point))
         if (note := self._work.read(SEARCH)) and len(self.results):  # whose parts have the warnings of the search
-            choices = read_choices(note)
-        else:
-            plan_frames(SEARCHING, self.frames, 4 if self.options.searched_names else 1)  # that search is closer
-            choices = choose_objects(self.frames, self.options, self._wish)
+            return task._replace(search=Search(read_choices(note), wish.needs_main, self._point))
+
+        def choose(shots: Sequence[Shot]) -> list[Choice]:
+            choices = choose_objects(shots, self.options, wish)
             self._work.write(SEARCH, write_choices(choices))
-        return Search(choices, self._wish.needs_main, self._point)
+            return choices
+
+        plan_frames(SEARCHING, self.frames, 4 if self.options.searched_names else 1)  # that search is closer
+        return task._replace(search=Search((), wish.needs_main, self._point), choose_objects=choose)
 
     def _finish(self) -> None:
         """Give the maps of all frames their cuts and the tracker's objects."""

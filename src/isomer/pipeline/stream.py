@@ -145,7 +145,7 @@ class Stream:
 
         # A file is read once for its cuts, so that each shot can be judged as a whole. Most have none, so their
         # anchors are known, and need no reading of their own.
-        if can_read_ahead(video):
+        if can_read_ahead(video) or task.choose_objects:
             kept, anchors = KeptFrames(threads), tracked.expect_anchors(guess_count(video) or 0)
             shots = _list_shots(video, kept.pick(frames, anchors), task, threads)
             checked = video if isinstance(video, CheckedFrames) else CheckedFrames(cast("Iterable[AnyFrame]", video))

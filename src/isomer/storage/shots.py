@@ -1,15 +1,14 @@
 """The frames of stored results, shot by shot."""
 
 from collections.abc import Iterable, Iterator, Sequence
-from itertools import groupby, starmap
-from operator import itemgetter
+from itertools import starmap
 from typing import cast
 
 import numpy as np
 from numpy.typing import NDArray
 
 from isomer.errors import InputError
-from isomer.flow.cuts import is_blank, split_into_shots
+from isomer.flow.cuts import split_into_shots
 from isomer.flow.frame_window import choose_map_shape
 from isomer.media import Frame
 from isomer.media.frame import read_frames
@@ -53,17 +52,3 @@ def store_empty_frames(frames: AnyFrames, results: Results) -> None:
     if not shapes:
         raise InputError("frames: none; pass at least one")
     results.set_objects(VideoObjects([], results.frame_times, LazyMaps(len(results), lambda _: empty)), cuts)
-
-
-def list_shots(frames: Iterable[Frame]) -> tuple[list[FrameTime], list[range]]:
-    """Return the times of all frames, and the positions of each shot. As in tracking, a blank frame ends a shot."""
-    times: list[FrameTime] = []
-
-    def read_shot(item: tuple[int, int, Frame]) -> int | None:
-        shot, _, frame = item
-        times.append(FrameTime(frame.index, frame.time))
-        return None if is_blank(frame.decoded) else shot
-
-    runs = groupby(enumerate(map(read_shot, split_into_shots(frames))), itemgetter(1))
-    shots = [[position for position, _ in run] for shot, run in runs if shot is not None]
-    return times, [range(positions[0], positions[-1] + 1) for positions in shots]

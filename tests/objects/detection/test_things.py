@@ -31,7 +31,7 @@ def test_dancers_side_by_side_are_not_exchanged_when_they_move_in_turn():
 def test_a_thing_that_moves_comes_before_a_larger_one_at_rest():
     frames, truths = zip(*render_boxes([MovingBox(BLUE, (60, 50), lambda n: (60 + 4 * n, 60))], 3), strict=True)
     found = [Detection((0.5, 0.2, 0.3, 0.5), {"bench": 0.99}), Detection(box_around(truths[0] > 0), {"car": 0.99})]
-    shot = Shot(lambda positions: [frames[n].image for n in positions], range(3))
+    shot = Shot(frames.__getitem__, range(3))
     assert [thing.name for thing in link_sightings([detect_in_frame(shot, 0, lambda _: found)])] == ["car", "bench"]
 
 
@@ -45,7 +45,7 @@ def test_the_second_look_shows_the_thing_in_the_middle_with_half_of_the_view(sec
         return [Detection(box, {second_name: 0.9})]
 
     thing = DetectedObject([Sighting(0, Detection(box_around(truth > 0), {"person": 0.9}))])
-    assert is_named_again(thing, Shot(lambda _: [frame.image], range(1)), detect) == (second_name == "person")
+    assert is_named_again(thing, Shot(lambda _: frame, range(1)), detect) == (second_name == "person")
 
 
 def test_names_in_any_case_and_in_the_plural():

@@ -7,7 +7,6 @@ from threading import Lock
 from weakref import WeakValueDictionary
 
 from isomer.errors import InputError
-from isomer.flow.frame_window import FrameWindow
 from isomer.masks import Window
 from isomer.media import Frame
 from isomer.objects.cropping import crop_frames
@@ -68,21 +67,6 @@ class SeekingVideo:
     def peek(self, position: int) -> Frame:
         """Return any frame, in any thread."""
         return self._held.get(position) or self._read_ahead(position)
-
-
-class SeekingShot(FrameWindow):
-    """The frames at some positions, which a function returns."""
-
-    def __init__(self, read_frame: Callable[[int], Frame], positions: range) -> None:
-        super().__init__(cached_frames=_BEHIND)
-        self._read_frame, self._positions = read_frame, positions
-
-    def frame(self, position: int) -> Frame:
-        """Return a frame."""
-        return self._read_frame(position)
-
-    def __contains__(self, position: int) -> bool:
-        return position in self._positions
 
 
 class _Cursor:

@@ -120,7 +120,7 @@ def _draw_missed(
     for object_id, position in missed:
         new_id = new_ids.setdefault(object_id, min(first_id + len(new_ids), MAX_ID))
         positions = results.shot_at(position)
-        shot = Shot(partial(read_images, frames, results.frame_times), positions)
+        shot = Shot.from_images(partial(read_images, frames, results.frame_times), positions)
         tracker = WholeObjectTracker(load_sam2(runtime), shot, options.preset_values, runtime, is_for_hiding=True)
         mask = resize_labels(results.labels[position], shot.map_shape(position)) == object_id
         first = TrackedFrame(position, mask.astype(np.float32), None)

@@ -8,12 +8,13 @@ from typing import Any, NamedTuple
 import numpy as np
 
 from isomer.flow.frame_window import FrameWindow, HeldFrames, choose_map_shape
+from isomer.flow.shot import Shot
 from isomer.media import Frame
 from isomer.objects.filling.frame_detail import NetworkDetail
 from isomer.objects.frame_maps import FrameMaps
 from isomer.objects.identities import Identities
 from isomer.objects.video_objects import label_shape
-from isomer.pipeline.frames.seeking import SeekingShot, SeekingVideo
+from isomer.pipeline.frames.seeking import SeekingVideo
 from isomer.pipeline.frames.shot_list import ShotList, Span, split_into_spans
 from isomer.pipeline.frames.video_threads import VideoThreads
 from isomer.pipeline.map_task import MapTask
@@ -40,7 +41,7 @@ type _Drawing = Callable[[], list[FrameMaps]]
 """Returns the maps of some frames, in any thread."""
 
 
-class _Shot(NamedTuple):
+class _TrackedShot(NamedTuple):
     span: Span
     tracker: ShotTracker
     drawer: IntervalDrawer
@@ -51,6 +52,7 @@ class TrackedVideo:
 
     def __init__(self, networks: StreamNetworks, task: MapTask, threads: VideoThreads) -> None:
         self._networks, self._task, self._threads = networks, task, threads
+        self._search = task.search
         self._rules = choose_rules(networks.preset, task.is_for_hiding)
         self._identities = Identities(networks.describe) if task.has_objects else None
         self._saved_ids = -1  # version of the identities in the notes
@@ -65,6 +67,9 @@ class TrackedVideo:
 
     def draw_file(self, video: SeekingVideo, shots: ShotList, start: int) -> Iterator[FrameMaps]:
         """Return the maps from a position on, of a video that can be read ahead. Each shot is judged as a whole."""
+        if choose := self._task.choose_objects:
+            filmed = [Shot(video.peek, positions) for span, positions in shots.list_positions() if not span.is_blank]
+            self._search = self._search._replace(choices=choose(filmed))
         planned = self._threads.prefetch(self._plan_file(video, shots, start))
         return self._draw(prepare() for prepare in planned)
 
@@ -82,10 +87,10 @@ class TrackedVideo:
                 for position in range(max(start, span.start), positions.stop):
                     yield partial(self._draw_blank, span, position, video.take)
                 continue
-            frames = SeekingShot(video.peek, positions)
+            frames = Shot(video.peek, positions)
             shot = self._open_shot(span, frames, positions)
             for interval in self._track(shot, positions, start):
-                yield partial(self._hold, shot, interval, SeekingShot(video.take, positions), self._read_ids(), start)
+                yield partial(self._hold, shot, interval, Shot(video.take, positions), self._read_ids(), start)
 
     def _plan_arriving(self, frames: Iterator[Frame]) -> Iterator[_Drawing]:
         for span, arriving in split_into_spans(frames):
@@ -110,7 +115,7 @@ class TrackedVideo:
         assert last
         yield self._hold(shot, last, _hold_all(held), self._read_ids())
 
-    def _open_shot(self, span: Span, frames: FrameWindow, positions: range) -> _Shot:
+    def _open_shot(self, span: Span, frames: FrameWindow, positions: range) -> _TrackedShot:
         networks, rules = self._networks, self._rules
         assert networks.sam
         finder = drawing_finder = Finder(frames, networks.sam, rules.side, span.start)
@@ -118,21 +123,23 @@ class TrackedVideo:
             drawing_finder = Finder(frames, networks.sam, rules.drawing_side, span.start)
         return self._create_shot(span, finder, drawing_finder, positions)
 
-    def _move_shot(self, shot: _Shot, frames: FrameWindow) -> _Shot:
+    def _move_shot(self, shot: _TrackedShot, frames: FrameWindow) -> _TrackedShot:
         finder = drawing_finder = shot.tracker.finder.move_to(frames)
         if shot.tracker.drawing_finder is not shot.tracker.finder:
             drawing_finder = shot.tracker.drawing_finder.move_to(frames)
         return self._create_shot(shot.span, finder, drawing_finder, range(0))
 
-    def _create_shot(self, span: Span, finder: Finder, drawing_finder: Finder, positions: range) -> _Shot:
-        networks, rules, search = self._networks, self._rules, self._task.search.limit_to(positions)
+    def _create_shot(self, span: Span, finder: Finder, drawing_finder: Finder, positions: range) -> _TrackedShot:
+        networks, rules, search = self._networks, self._rules, self._search.limit_to(positions)
         vote = partial(prepare_vote, networks, self._task.is_for_hiding, finder.frames)
         tracker = ShotTracker(finder, drawing_finder, vote, rules, search, self._identities, self._run_pass)
         detail = NetworkDetail(networks.detail, networks.preset.key_detail)
-        return _Shot(span, tracker, IntervalDrawer(drawing_finder, detail, rules, has_ids=bool(self._identities)))
+        return _TrackedShot(
+            span, tracker, IntervalDrawer(drawing_finder, detail, rules, has_ids=bool(self._identities))
+        )
 
     def _track(
-        self, shot: _Shot, positions: range, start: int = 0, before: Interval | None = None
+        self, shot: _TrackedShot, positions: range, start: int = 0, before: Interval | None = None
     ) -> Iterator[Interval]:
         if self._steps is not None:
             advance(FINDING, 0, _USUAL_STEPS)
@@ -164,7 +171,7 @@ class TrackedVideo:
         return {"names": known.names, "holders": known.holders, "guesses": known.guesses}
 
     def _hold(
-        self, shot: _Shot, interval: Interval, frames: FrameWindow, ids: dict[str, Any], start: int = 0
+        self, shot: _TrackedShot, interval: Interval, frames: FrameWindow, ids: dict[str, Any], start: int = 0
     ) -> _Drawing:
         """Read the frames of an interval, and return what draws those from a position on."""
         needed = range(interval.first.position - 1, interval.last.position + 2)
