@@ -7,6 +7,7 @@ import cv2
 import numpy as np
 from numpy.typing import NDArray
 
+from isomer import opencv
 from isomer.media.drawing.foreground import spread_colors
 from isomer.media.frame import Pixels
 from isomer.media.images.color import ColorSpace, is_high_range, light_curve
@@ -22,7 +23,7 @@ _MAX_CELLS = 12  # the radius above which it gets coarser, because large discs t
 _HD_SIDE = 1000  # shorter side from which a cell has two pixels at least, because each pixel would take too long
 _CLIPPED, _HIGHLIGHT = 0.8, 3.0  # light from which SDR has flattened highlights, and the light that its white gets
 _ROOM_SIDE = 108  # cells along the shorter side in which the room behind the object is guessed
-_FAINT = 8  # alpha up to which a pixel belongs to the room
+_FAINT = 9  # alpha from which a pixel belongs to the object
 
 
 def defocus(image: Pixels, alpha: NDArray[np.uint8], radius: float, aspect: float, color_space: ColorSpace) -> Pixels:
@@ -43,7 +44,7 @@ def defocus(image: Pixels, alpha: NDArray[np.uint8], radius: float, aspect: floa
     light = cv2.LUT(room, to_light) if image.dtype == np.uint8 else to_light.take(room)
     # Large discs take a Fourier transform, whose errors may be negative.
     roots = cv2.sqrt(cv2.max(cv2.filter2D(light, -1, _create_disc(radius / scale)), 0.0))
-    return np.asarray(cv2.resize(from_root.take(roots.astype(np.int32), mode="clip"), image.shape[1::-1]))
+    return opencv.resize(from_root.take(roots.astype(np.int32), mode="clip"), image.shape[1::-1])
 
 
 def _remove_object(image: Pixels, alpha: NDArray[np.uint8]) -> Pixels:
@@ -51,13 +52,11 @@ def _remove_object(image: Pixels, alpha: NDArray[np.uint8]) -> Pixels:
     size, scale = image.shape[1::-1], max(1, min(image.shape[:2]) / _ROOM_SIDE)
     coarse = round(size[0] / scale), round(size[1] / scale)
     # The mask may end a little within the object.
-    mask = np.asarray(
-        cv2.dilate((downscale(alpha, size) > _FAINT) * np.uint8(255), np.ones((3, 3), np.uint8)), np.uint8
-    )
+    mask = opencv.dilate(opencv.in_range(downscale(alpha, size), _FAINT, 255), np.ones((3, 3), np.uint8))
     weights = (downscale(mask, coarse) == 0) + np.float32(1e-20)
     sums = spread_colors(np.dstack([downscale(image, coarse), np.ones_like(weights)]) * weights[..., None])
     room = np.rint(sums[..., :-1] / sums[..., -1:]).astype(image.dtype)
-    return np.asarray(cv2.copyTo(image, ~mask, cv2.resize(room, size)), image.dtype)
+    return opencv.copy_to(image, ~mask, opencv.resize(room, size))
 
 
 def _create_disc(radius: float) -> NDArray[np.float32]:
