@@ -166,10 +166,10 @@ def refine_results(
     refiner = EdgeRefiner(options.edges, Runtime.from_options(options), options.window, keeps_network)
     add_patches = PatchedEdges(results, partial(select_maps, results, options), refiner)
     maps = add_patches.unpatched_maps
-    start = 0 if positions is None else positions.start
+    start, stop = (0, len(maps)) if positions is None else (positions.start, positions.stop)
     first = start - start % ANCHOR_INTERVAL  # the edges are those of a run on all frames
     stored = StoredEdges(results, options, maps)
-    refine_edges = stored.wrap(refiner.start_video(is_generous=options.hiding is not None), first)
+    refine_edges = stored.wrap(refiner.start_video(is_generous=options.hiding is not None), first, stop)
     shot_starts = {start, *results.cuts}
 
     def refine(frame: Frame, position: int) -> SegmentedFrame:
@@ -185,7 +185,7 @@ def refine_results(
         if positions is None:
             yield from map(refine, frames, range(len(maps)), strict=True)
         else:
-            stop, times = positions.stop, results.frame_times
+            times = results.frame_times
             excerpt = read_frames(frames, times[first].index, times[stop - 1].index + 1)
             yield from islice(map(refine, excerpt, range(first, stop), strict=False), start - first, None)
 

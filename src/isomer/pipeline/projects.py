@@ -49,6 +49,7 @@ from isomer.storage.project import (
 from isomer.storage.project_video import is_same_video
 from isomer.storage.replacing import keeps_project
 from isomer.storage.results import Origin, Results
+from isomer.storage.reuse import open_cached_work
 from isomer.system.files import FileTransaction, report_write_errors, undo_on_error
 from isomer.system.fingerprint import fingerprint
 from isomer.system.progress import show_progress
@@ -149,7 +150,9 @@ def write_project(
 ) -> FrameCount:
     """Write outputs of a project, or of its part from `start` to `end`."""
     excerpt, positions = opened.select_excerpt(options.start, options.end)
-    with select_in_project(opened, options) as selection:
+    cached = open_cached_work(opened.frames, VideoOptions(reuse=options.reuse), "project")
+    with select_in_project(opened, options) as selection, cached as work:
+        selection.results.edges_folder = work.folder
         return write_results(*selection, outputs, excerpt, positions)
 
 

@@ -18,6 +18,7 @@ from isomer.media.reading.sampling import SampledFrames, resolve_timecode
 from isomer.objects.tracked_object import FrameTime
 from isomer.objects.video_objects import position_of
 from isomer.options import VideoOptions
+from isomer.options.backgrounds import is_file
 from isomer.options.object_selector import list_names, parse_time
 from isomer.pipeline.outputs import SegmentedFrames, select_maps
 from isomer.storage import Results
@@ -73,9 +74,11 @@ def read_still(
         start = shot.start if options.object_place else max(position - reach, shot.start)  # a moved object stays inside
         positions = range(start, min(position + reach + 1, shot.stop))
 
-    # The first frame sets the clock and the color of a title, and that of the shot sets the blend.
-    first, shot_start = next(iter(source)), results.frame_times[shot.start].index
-    for frame in [first, *read_frames(source, shot_start, shot_start + 1)] if options.blend else [first]:
+    # The first frame sets the clock of the layers and the color of a title, and that of the shot sets the blend.
+    earlier = [next(iter(source))] if options.has_layer_behind or is_file(options.background) else []
+    if options.blend:
+        earlier += islice(seek_frames(source, results.frame_times[shot.start].index), 1)
+    for frame in earlier:
         if frame.index < results.frame_times[positions.start].index:
             nearest = results.position_of(max(frame.index, results.frame_times[0].index))
             alpha: Any = SoftAlpha(np.asarray(cv2.resize(select_maps(results, options)[nearest], frame.size), np.uint8))

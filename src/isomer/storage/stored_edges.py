@@ -52,8 +52,8 @@ class StoredEdges(ExitStack):
         self._settings = ascii(settings).encode()
         self._room = _MAX_BYTES
 
-    def wrap(self, refine: RefineEdges, first: int = 0) -> RefineEdges:
-        """Return a refiner for the frames from the anchor `first` on, which reads the parts that are stored."""
+    def wrap(self, refine: RefineEdges, first: int = 0, stop: int | None = None) -> RefineEdges:
+        """Return a refiner for the frames from the anchor `first` up to `stop`, which reads the stored parts."""
         folder, positions = self._results.edges_folder, count(first)
         if folder is None or self._kind == "map":
             return refine
@@ -64,7 +64,7 @@ class StoredEdges(ExitStack):
             if (position := next(positions)) % ANCHOR_INTERVAL == 0:
                 self.close()
                 file = folder / f"{EDGES}-{position}.zip"
-                part = self._open(file, position) or self._create(file)
+                part = self._open(file, position, stop) or self._create(file)
             if isinstance(part, zipfile.ZipFile):
                 alpha, is_far = (_decode(part.read(f"{name}/{position % ANCHOR_INTERVAL}")) for name in _PLANES)
                 soft = SoftAlpha(alpha) if self._kind == "matte" else None
@@ -77,17 +77,17 @@ class StoredEdges(ExitStack):
 
         return read_or_refine
 
-    def _open(self, file: Path, start: int) -> zipfile.ZipFile | None:
-        """Open the part that begins at a position; None if it is missing or damaged, or was made of other maps."""
+    def _open(self, file: Path, start: int, stop: int | None) -> zipfile.ZipFile | None:
+        """Open the part that begins at a position; None if it is missing, short, damaged or of other maps."""
         maps = self._results.maps if self._maps is None else self._maps
-        positions = range(start, min(start + ANCHOR_INTERVAL, len(maps)))
+        positions = range(start, min(start + ANCHOR_INTERVAL, stop or len(maps)))
         if self._maps is None and len(positions) < ANCHOR_INTERVAL:  # the other maps of the part are yet to come
             return None
         with suppress(*DAMAGE), ExitStack() as stack:
             files = stack.enter_context(open_zip(file))
             key = self._settings + b"".join(_hash_maps(maps[n], self._results.read_hair(n)) for n in positions)
-            has_all = len(files.filelist) == len(_PLANES) * len(positions)
-            if has_all and files.comment == key and files.testzip() is None:
+            has_all = len(files.filelist) >= len(_PLANES) * len(positions)
+            if has_all and files.comment.startswith(key) and files.testzip() is None:
                 self._room -= sum(info.file_size for info in files.filelist)
                 self.push(stack.pop_all())
                 return files

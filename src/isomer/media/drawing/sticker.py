@@ -94,14 +94,16 @@ def crop_to_sticker(
     def keep_alpha(frame: SegmentedFrame) -> SegmentedFrame:
         if options.blending:  # the crop lacks the light of the scene
             options.blending.follow(frame)
-        alphas[frame.index] = spool.append(render_matte(frame.with_edits(), options))
+        if not alphas or options.only_index in (None, frame.index):  # the first one sets the clock
+            alphas[frame.index] = spool.append(render_matte(frame.with_edits(), options))
         return frame
 
     def read() -> Generator[SegmentedFrame]:
-        last_index = max(sticker.frames)
+        shown = sticker.frames.keys() & alphas.keys()
+        last_index = max(shown)
         with spool:
             for image in images:
-                if image.index in sticker.frames:
+                if image.index in shown:
                     yield sticker.move(image, alphas[image.index]())
                 if image.index == last_index:
                     return

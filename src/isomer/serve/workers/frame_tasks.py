@@ -1,6 +1,7 @@
 """Tasks about single frames of a finished job, too quick to be stored or to wait for a download."""
 
 import base64
+import os
 from dataclasses import replace
 from functools import partial
 from pathlib import Path
@@ -30,6 +31,8 @@ from isomer.serve.workers.source import open_upload, read_crop
 from isomer.serve.workers.stickers import draw_sticker, plan_sticker
 from isomer.storage import Results
 from isomer.storage.job import job_results
+from isomer.storage.stored_parts import EDGES
+from isomer.system.files import discard
 
 _THUMBNAIL_HEIGHT = 72  # pixels
 
@@ -43,11 +46,12 @@ def render_picture(folder: Path, limits: Limits, position: int, options: VideoOp
 def render_frame(folder: Path, limits: Limits, position: int, options: VideoOptions) -> bytes:
     """Return a frame as the one format of some options has it, as an image of their `frame_type`."""
     options = replace(options, crop=read_crop(folder))
+    results = _open_for_frames(folder, options)
     if options.is_sticker:
-        return encode_image(draw_sticker(open_upload(folder, limits), open_results(folder, options), options, position))
+        return encode_image(draw_sticker(open_upload(folder, limits), results, options, position))
     options = replace(options, frame=position)
     [output] = find_formats(options).values()
-    source, results = open_upload(folder, limits, image16=output.needs_image16), open_results(folder, options)
+    source = open_upload(folder, limits, image16=output.needs_image16)
     # Not named as the scratch folders of results, which are swept whenever one of those is finished.
     with TemporaryDirectory(dir=folder, prefix=".frame-", ignore_cleanup_errors=True) as scratch:
         path = Path(scratch, output.suffix)
@@ -56,9 +60,18 @@ def render_frame(folder: Path, limits: Limits, position: int, options: VideoOpti
         return path.read_bytes()
 
 
+def _open_for_frames(folder: Path, options: VideoOptions) -> Results:
+    """Open the results of a job. They keep the edges of the last frame, because users try many looks on one."""
+    results = open_results(folder, options)
+    results.edges_folder = folder / "paused"
+    for older in sorted(results.edges_folder.glob(f"{EDGES}-*"), key=os.path.getmtime)[:-1]:
+        discard(older)
+    return results
+
+
 def arrange_title(folder: Path, limits: Limits, options: VideoOptions) -> dict[str, Any]:
     """Return the title of some options at the size of the preview, as `result_routes.TitleLayout`."""
-    source, results = open_upload(folder, limits), open_results(folder, options)
+    source, results = open_upload(folder, limits), _open_for_frames(folder, options)
     scale, sides = np.divide(preview_size(source), source.size), source.size
     title, picture = find_title(source, results, options)
     if not (title.color or options.messenger):  # whose stickers have no background
