@@ -7,21 +7,28 @@ import pytest
 from isomer.objects.camera_operator import MAX_ACCELERATION, plan_path
 
 WIDTH, HEIGHT, VIEW = 320, 180, 100
+BODY, HEAD = 1, 2  # values in a scene
 
 
 def draw_person(x, lean=0, arm=0, scale=1.0, top=30):
-    """Return a mask with shoulders around x, a head that leans aside, and an arm that is stretched out."""
-    mask, radius = np.zeros((HEIGHT, WIDTH), np.uint8), round(12 * scale)
-    cv2.circle(mask, (round(x + lean), top + radius), radius, 1, -1)
-    cv2.rectangle(mask, (round(x - 2 * radius), top + 2 * radius - 2), (round(x + 2 * radius), HEIGHT), 1, -1)
-    cv2.line(mask, (round(x), top + 4 * radius), (round(x + arm), top + 3 * radius), 1, radius // 2)
-    return mask > 0
+    """Return a scene with shoulders around x, a head that leans aside, and an arm that is stretched out."""
+    scene, radius = np.zeros((HEIGHT, WIDTH), np.uint8), round(12 * scale)
+    cv2.rectangle(scene, (round(x - 2 * radius), top + 2 * radius - 2), (round(x + 2 * radius), HEIGHT), BODY, -1)
+    cv2.line(scene, (round(x), top + 4 * radius), (round(x + arm), top + 3 * radius), BODY, radius // 2)
+    return cv2.circle(scene, (round(x + lean), top + radius), radius, HEAD, -1)
 
 
-def plan(masks, fps=25.0):
-    """Return the left edge of the viewport in each frame, in pixels."""
-    times = {position: position / fps for position in range(len(masks))}
-    return plan_path(masks.__getitem__, times, WIDTH / HEIGHT, WIDTH / VIEW, 0) * (WIDTH - VIEW)
+def plan(scenes, fps=25.0, axis=0, view=VIEW, searched=None):
+    """Return the left or upper edge of the viewport in each frame, in pixels."""
+
+    def find_heads(number, mask):
+        if searched is not None:
+            searched.append(number)
+        return (scenes[number] == HEAD).astype(np.float32)
+
+    length = scenes[0].shape[1 - axis]
+    path = plan_path(lambda number: scenes[number] > 0, find_heads, np.arange(len(scenes)) / fps, length / view, axis)
+    return path * (length - view)
 
 
 @pytest.mark.parametrize("scale", [1, 2.5], ids=["whole", "wider than the viewport"])
@@ -54,66 +61,50 @@ def test_no_object_makes_it_jerk_or_leave_the_picture(seed):
     assert np.abs(np.diff(left, 2)).max() * 25**2 <= MAX_ACCELERATION * VIEW * 1.01
 
 
-def test_it_keeps_a_head_that_is_far_from_the_middle_of_its_body():
-    mask = np.zeros((HEIGHT, WIDTH), np.uint8)
-    cv2.rectangle(mask, (40, 90), (260, 140), 1, -1)
-    cv2.circle(mask, (260, 75), 22, 1, -1)
-    [left] = set(plan([mask > 0] * 10))
-    assert left <= 260 - 22 < 260 + 22 <= left + VIEW
+@pytest.mark.parametrize("x", [45, 255])
+def test_it_keeps_a_small_low_head_at_either_end_of_a_thick_body(x):
+    scene = cv2.rectangle(np.zeros((HEIGHT, WIDTH), np.uint8), (50, 40), (250, 140), BODY, -1)
+    [left] = set(plan([cv2.circle(scene, (x, 130), 12, HEAD, -1)] * 10))
+    assert left <= x - 12 < x + 12 <= left + VIEW
 
 
-def test_it_prefers_a_small_object_to_legs_without_a_head():
-    mask = np.zeros((HEIGHT, WIDTH), np.uint8)
-    mask[:140, 40:90] = 1
-    cv2.circle(mask, (230, 120), 20, 1, -1)
-    [left] = set(plan([mask > 0] * 10))
-    assert left <= 210 < 250 <= left + VIEW
+def test_it_prefers_a_small_head_to_legs_without_one():
+    scene = np.zeros((HEIGHT, WIDTH), np.uint8)
+    scene[:140, 40:90] = BODY
+    [left] = set(plan([cv2.circle(scene, (230, 120), 10, HEAD, -1)] * 10))
+    assert left <= 220 < 240 <= left + VIEW
 
 
-def test_it_keeps_a_head_on_a_neck_below_a_wing():
-    mask = np.zeros((HEIGHT, WIDTH), np.uint8)
-    cv2.ellipse(mask, (190, 110), (60, 22), 0, 0, 360, 1, -1)
-    cv2.line(mask, (170, 110), (170, 40), 1, 24)
-    cv2.line(mask, (110, 100), (150, 110), 1, 6)
-    cv2.circle(mask, (110, 100), 14, 1, -1)
-    [left] = set(plan([mask > 0] * 10))
-    assert left <= 110 - 14
+@pytest.mark.parametrize("width", [30, 70])
+def test_it_keeps_all_of_a_moving_thing_that_fits(width):
+    places = np.interp(np.arange(150), [50, 100], [20, 230]).astype(int)
+    scenes = [cv2.rectangle(np.zeros((HEIGHT, WIDTH), np.uint8), (x, 60), (x + width, 120), BODY, -1) for x in places]
+    left = plan(scenes)
+    assert (left <= places).all()
+    assert (places + width <= left + VIEW).all()
 
 
-def test_it_rests_on_a_round_head_while_wings_beat_above_and_behind_it():
-    def draw(angle):
-        mask = np.zeros((HEIGHT, WIDTH), np.uint8)
-        cv2.ellipse(mask, (180, 100), (40, 18), 0, 0, 360, 1, -1)
-        cv2.line(mask, (105, 90), (150, 100), 1, 8)
-        cv2.circle(mask, (105, 90), 12, 1, -1)
-        tip = round(200 + 60 * np.cos(angle) ** 2), round(100 - 70 * np.sin(angle))
-        return cv2.fillPoly(mask, [np.array([(165, 100), tip, (205, 100)])], 1) > 0
-
-    [left] = set(plan([draw(n / 4) for n in range(100)]))
-    assert 105 - 50 <= left <= 105 - 12
+def test_heads_are_sought_only_in_a_large_object_that_has_changed():
+    searched = []
+    plan([draw_person(x, scale=0.8) for x in range(50, 100)], searched=searched)
+    assert not searched
+    plan([draw_person(100, scale=2)] * 50 + [draw_person(150, scale=2)] * 50, searched=searched)
+    assert len(searched) == 2
 
 
 def test_it_stays_with_one_of_two_who_do_not_fit():
-    masks = [draw_person(100, scale=1.5 + 0.1 * np.sin(n / 15)) | draw_person(200, scale=1.5) for n in range(200)]
-    [left] = set(plan(masks))
+    scenes = [draw_person(100, scale=1.5 + 0.1 * np.sin(n / 15)) | draw_person(200, scale=1.5) for n in range(200)]
+    [left] = set(plan(scenes))
     assert min(abs(left + VIEW / 2 - x) for x in (100, 200)) < VIEW / 2 - 18
 
 
 def test_it_waits_where_an_object_was_and_shows_the_middle_without_one():
-    empty = np.zeros((HEIGHT, WIDTH), bool)
+    empty = np.zeros((HEIGHT, WIDTH), np.uint8)
     assert np.ptp(plan([empty] * 30 + [draw_person(60)] * 30 + [empty] * 30)) == 0
     assert plan([empty] * 5) == pytest.approx((WIDTH - VIEW) / 2, abs=2)
     assert plan([draw_person(260)])[0] == pytest.approx(210, abs=3)
 
 
 def test_a_wide_viewport_shows_the_head_with_room_above_it():
-    path = plan_path(lambda _: draw_person(160, top=40), {0: 0, 1: 0.04}, WIDTH / HEIGHT, 3, 1)
-    assert 25 <= path[0] * (HEIGHT - HEIGHT / 3) <= 38
-
-
-def test_a_wide_viewport_prefers_a_small_head_to_a_thick_body():
-    mask = np.zeros((320, 180), np.uint8)
-    cv2.rectangle(mask, (35, 100), (145, 320), 1, -1)
-    cv2.circle(mask, (90, 80), 22, 1, -1)
-    top = plan_path(lambda _: mask > 0, {0: 0, 1: 0.04}, 180 / 320, 3.2, 1)[0] * 220
-    assert top <= 80 - 22 < 80 + 22 <= top + 100
+    [top] = plan([draw_person(160, top=40)], axis=1, view=60)
+    assert 22 <= top <= 38

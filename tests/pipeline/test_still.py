@@ -8,6 +8,7 @@ import numpy as np
 import pytest
 from drawn_objects import BLUE, RED, MovingBox, render_boxes
 from PIL import Image
+from stand_ins.networks import use_red_heads
 from stand_ins.work import count_work, forbid_work, record_refined_frames
 
 from isomer import open_frames, segment_video
@@ -24,6 +25,7 @@ def clip(color_network, monkeypatch, tmp_path):
     monkeypatch.delenv("ISOMER_REUSE")
     monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path / "cache"))
     monkeypatch.chdir(tmp_path)
+    use_red_heads()
     write_clip(20, cut=6)
     Path("wall").mkdir()
     for index in range(20):
@@ -77,13 +79,23 @@ def test_a_frame_has_the_corrections_beside_the_video():
     assert not load("still.png")[30, 280]
 
 
+def test_the_edges_of_a_project_serve_its_next_frames_as_far_as_they_reach():
+    assert main(["correct", "clip", "-q"]) == 0
+    refined = record_refined_frames()
+    for index in 4, 2, 4, 7:
+        segment_video("clip.isomer.json", f"{index}.png", frame=index, formats=["matte"], reuse=True)
+    assert refined == [*range(5), *range(8)]
+    segment_video("clip.isomer.json", "all", formats=["mattes"], end=8)
+    assert all(np.array_equal(load(f"{index}.png"), load(f"all/{index:05d}.png")) for index in (2, 4, 7))
+
+
 def test_without_stored_masks_only_a_part_of_the_shot_is_segmented_and_only_once():
     write_clip(70, cut=40)
     runs, refined = count_work("segmenting"), record_refined_frames()
     for color in "white", "black":
         segment_video("clip", "still.png", frame=45, background=color, **OPTIONS | {"edges": "refined"})
     assert len(runs) == 1
-    assert set(refined) <= set(range(40, 46))
+    assert refined == list(range(40, 46))
     assert np.array_equal(load("still.png")[100, 120], load("clip/00045.png")[100, 120])
     assert not load("still.png")[180].any()
 

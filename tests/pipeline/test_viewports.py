@@ -10,6 +10,7 @@ import numpy as np
 import pytest
 from drawn_objects import BLUE, RED, MovingBox, render_boxes
 from PIL import Image
+from stand_ins.networks import use_red_heads
 from stand_ins.work import forbid_work
 
 from isomer import open_frames, segment_video
@@ -25,6 +26,7 @@ COUNT = 12
 def clip(color_network, monkeypatch, tmp_path):
     """Work beside a clip in which a red box on the left and a blue one on the right move."""
     monkeypatch.chdir(tmp_path)
+    use_red_heads()
     boxes = [MovingBox(RED, (60, 90), lambda n: (10 + 8 * n, 60)), MovingBox(BLUE, (50, 60), lambda n: (250, 4 * n))]
     write_folder([frame.image for frame, _ in render_boxes(boxes, COUNT)])
 
@@ -70,6 +72,19 @@ def test_the_viewport_has_all_of_the_kept_object(point, aspect):
     whole, part = (read("masks", keep=[point], aspect=shape).sum((1, 2)) for shape in (None, aspect))
     assert whole.all()
     assert np.array_equal(part, whole)
+
+
+@pytest.mark.parametrize("head", [30, 250])
+def test_the_head_of_a_long_object_is_kept_and_found_only_once(head, monkeypatch, tmp_path):
+    monkeypatch.delenv("ISOMER_REUSE")
+    monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path / "cache"))
+    boxes = [MovingBox(BLUE, (240, 90), lambda n: (40, 50 + n)), MovingBox(RED, (40, 40), lambda n: (head, 90 + n))]
+    write_folder([frame.image for frame, _ in render_boxes(boxes, COUNT)])
+    searches = use_red_heads()
+    corners, count = find_corners(aspect="9:16", reuse=True), len(searches)
+    assert all(left <= head < head + 40 <= left + 108 for left, _ in corners)
+    assert find_corners(aspect="9:16", reuse=True) == corners
+    assert len(searches) == count > 0
 
 
 def test_the_viewport_jumps_at_a_cut_and_stays_inside_bars():

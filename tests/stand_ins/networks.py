@@ -7,6 +7,7 @@ import cv2
 import numpy as np
 
 from isomer.errors import InputError
+from isomer.runtime.networks.heads import CELLS
 from stand_ins._patches import answer, empty_cache, fail, forbid, record, replace, replace_in_place, wrap
 
 _MAIN_NETWORK = "isomer.runtime.create.create_backend"
@@ -59,6 +60,17 @@ def lose_detector() -> None:
 def forbid_detector() -> None:
     empty_cache(_DETECTOR_CACHE)
     forbid(f"{_DETECTOR}.__init__")
+
+
+def use_red_heads() -> list[None]:
+    """Take all that is red for a head; return a list that gets an item for each image."""
+
+    def find_red(image: np.ndarray, _: object) -> np.ndarray:
+        return cv2.resize((image[..., 0] // 2 > image[..., 2]).astype(np.float32), (CELLS, CELLS))
+
+    name = "isomer.runtime.networks.heads.find_heads"
+    replace(name, find_red)
+    return record(name)
 
 
 def use_graph(name: str, run: Callable[[dict[str, np.ndarray]], list[np.ndarray]]) -> list[Any]:

@@ -1,31 +1,28 @@
 """Move a viewport over a shot as a calm camera operator would, who has seen the shot before.
 
-Each frame rates all positions of the viewport by what they cut off. Starting, moving and accelerating have costs too,
-and dynamic programming finds the cheapest path. Lengths are in *cells* of a grid along the axis of the movement.
+Some frames rate all positions of the viewport by what they cut off. Starting, moving and accelerating have costs too,
+and dynamic programming finds the cheapest path. Lengths are in *cells* along the axis of the movement.
 """
 
-from collections.abc import Callable, Iterator, Mapping
-from typing import Any
+from collections.abc import Callable, Sequence
+from functools import partial
 
-import cv2
 import numpy as np
 from numpy.typing import NDArray
 
-from isomer.masks import Mask
+from isomer.masks import Mask, Probability, iou
 
 MAX_ACCELERATION = 3.0
 """Limit of the viewport's acceleration, in its own lengths per second squared."""
 
 _MAX_SPEED = 2.5  # lengths of the viewport per second
 _MAX_STEP = 0.25  # seconds between two points of a path
-_SAMPLES = 3  # frames that are rated for each point
 _CELLS = 48  # along the viewport
-_MARGIN = 4  # cells at each end of the viewport, in which a part counts as more and more cut off
-_HEAD_SIZES = 0.35, 0.55, 0.85  # the radii that are tried, as fractions of that of the largest circle in the mask
-_DISC = 0.135  # determinant of the Hessian in the center of a disc; a head on its neck has about half of it
-_COVER_LOSS = 0.7  # how quickly a round part loses its weight with each radius of the object above it
-_TOP_WEIGHT, _CORE_WEIGHT, _BODY_WEIGHT = 0.3, 0.14, 0.05  # of the highest and the thickest part, and of all
-_LEAD = 0.6  # weight of the next point's frames; it leaves room ahead of a moving object, where its head is
+_MARGIN = 8  # cells at each end of the viewport, in which a part counts as more and more cut off
+_SMALL = 0.5  # length of an object, in those of the viewport, up to which all of it is kept like a head
+_SAME_MASK = 0.9  # overlap with the last rated mask from which a frame keeps that rating
+_MIN_HEAD = 0.01  # fraction of an object below which a head is a doubtful one
+_BODY_WEIGHT = 0.3  # of the whole object, beside its heads
 # Costs per second: of losing all, of moving, of an acceleration of one length per second squared. A start costs once.
 _LOSS_COST, _MOVING_COST, _ACCELERATION_COST, _START_COST = 1000, 10, 2, 4
 
@@ -33,82 +30,59 @@ type _Profile = NDArray[np.float64]  # a value for each cell, or for each positi
 
 
 def plan_path(
-    read_mask: Callable[[int], Mask], times: Mapping[int, float], ratio: float, lengths: float, axis: int
+    read_mask: Callable[[int], Mask],
+    find_heads: Callable[[int, Mask], Probability],
+    times: Sequence[float],
+    lengths: float,
+    axis: int,
 ) -> _Profile:
     """Return the viewport's place in each frame of a shot, from 0 at the left or top to 1 at the other end.
 
     Args:
-        read_mask: Returns the mask of the picture at a position, of any size.
-        times: Time of each frame in seconds, by position.
-        ratio: Width of the picture on the screen, divided by its height.
+        read_mask: Returns the mask of the picture, of any size, in the frame with a number in the shot.
+        find_heads: Given these two, returns the probability of a head in each pixel. Each number is higher.
+        times: Time of each frame in seconds.
         lengths: Length of the picture along the axis, in lengths of the viewport.
         axis: 0 if the viewport moves left and right, 1 if it moves up and down.
     """
-    if (travel := round(_CELLS * (lengths - 1))) < 1:
-        return np.full(len(times), 0.5)
-    along = _CELLS + travel
-    grid = (along, max(round(along / ratio), 1)) if axis == 0 else (max(round(along * ratio), 1), along)
-    # The path cannot move while a frame is held. Each of its points is in the middle of its frames, except for one
-    # before the shot and one after it.
-    seconds = np.r_[0, np.cumsum(np.minimum(np.diff(list(times.values())), _MAX_STEP))] + 1e-3
-    duration = max(seconds[-1] + 1e-3, _MAX_STEP)
-    step = duration / np.ceil(duration / _MAX_STEP)
-    steps = 0.5 + seconds / step
-    nearest = np.rint(steps).astype(int)
-    samples = np.unique(np.rint(steps * _SAMPLES), return_index=True)[1]
-    costs, positions, counts = np.zeros((nearest[-1] + 2, travel + 1)), list(times), np.bincount(nearest[samples])
-    for sample in samples:
-        if (mask := read_mask(positions[sample])).any():
-            cells = cv2.resize(mask.astype(np.float32), grid, interpolation=cv2.INTER_AREA)
-            costs[nearest[sample]] += _rate_positions(cells >= cells.max() / 2, axis) / counts[nearest[sample]]
-    costs[2:-2] += _LEAD * np.diff(costs[2:-1], axis=0)  # the first and the last frames count in full
-    costs += 1e-6 * np.linspace(-1, 1, costs.shape[1]) ** 2  # a shot without an object shows the middle
-    points = _find_cheapest_path(costs, step) / travel
+    travel = max(round(_CELLS * (lengths - 1)), 1)
+    seconds = np.cumsum(np.diff(times, prepend=times[0]).clip(max=_MAX_STEP))  # nothing moves while a frame is held
+    points, step = np.linspace(0, max(seconds[-1], _MAX_STEP), int(seconds[-1] / _MAX_STEP) + 2, retstep=True)
+    costs = np.zeros((len(points) + 2, travel + 1))  # with a point before the shot, and one after it
+    rated = np.zeros((1, 1), bool)
+    for point, number in enumerate(np.searchsorted(seconds[:-1], points).tolist(), 1):
+        mask = read_mask(number)
+        if mask.shape == rated.shape and iou(mask, rated) > _SAME_MASK:
+            costs[point] = costs[point - 1]
+        elif (rated := mask).any():
+            costs[point] = _rate_positions(_weigh_lines(mask, partial(find_heads, number), lengths, axis), travel)
+    costs += 1e-6 * np.linspace(-1, 1, travel + 1) ** 2  # a shot without an object shows the middle
+    path = _find_cheapest_path(costs, step) / travel
     # A quadratic B-spline has the acceleration of its points, rests where they do, and stays between them.
-    before, here, after, offset = points[nearest - 1], points[nearest], points[nearest + 1], steps - nearest
+    nearest = np.rint(seconds / step).astype(int)
+    before, here, after, offset = path[nearest], path[nearest + 1], path[nearest + 2], seconds / step - nearest
     return np.asarray(here + ((before - here) * (0.5 - offset) ** 2 + (after - here) * (0.5 + offset) ** 2) / 2)
 
 
-def _rate_positions(mask: Mask, axis: int) -> _Profile:
+def _weigh_lines(mask: Mask, find_heads: Callable[[Mask], Probability], lengths: float, axis: int) -> _Profile:
+    """Return how much each column or row matters: heads most, or all of a thing that is small, or fits and has none."""
+    body = mask.sum(axis) / mask.sum()
+    extent = lengths * len(np.trim_zeros(body)) / len(body)
+    heads = body if extent < _SMALL else np.sum(mask * find_heads(mask) ** 2, axis) / mask.sum()
+    if heads.sum() < _MIN_HEAD and extent < 1:
+        heads = body
+    return np.asarray(heads / max(heads.sum(), _MIN_HEAD) + _BODY_WEIGHT * body)
+
+
+def _rate_positions(weights: _Profile, travel: int) -> _Profile:
     """Return the cost per second of each position of the viewport in one frame."""
-    body = _measure_inside(mask / mask.sum(), 0, axis)
-    heads = np.sum([_measure_inside(weights, radius, axis) for weights, radius in _find_heads(mask, axis)], axis=0)
-    if axis == 0:  # a round part far beside the rest is a wheel or a ball
-        heads *= np.minimum(2 * body / body.max(), 1)
-    shown = heads + _BODY_WEIGHT * body
-    center = np.average(np.arange(mask.shape[1 - axis]) + 0.5, weights=mask.sum(axis))
-    off_center = (np.arange(len(body)) - center) / _CELLS + 0.5
-    return np.asarray(_LOSS_COST * (1 - shown / shown.max()) ** 2 + off_center**2)
-
-
-def _find_heads(mask: Mask, axis: int) -> Iterator[tuple[NDArray[Any], float]]:
-    """Yield how much each cell looks like the center of a head, with the radius of such heads, for each sign of one.
-
-    A head is thick, high, or round with little above it, unlike a foot. The determinant of the Hessian finds round
-    parts: it is 0 along a limb or a back.
-    """
-    open_at_top = np.pad(mask, ((0, 1), (1, 1))).view(np.uint8)  # where a close-up cuts off a head
-    depth = cv2.distanceTransform(open_at_top, cv2.DIST_L2, cv2.DIST_MASK_5)[:-1, 1:-1]
-    core = (depth / depth.max()) ** 8
-    yield _CORE_WEIGHT * core / core.sum(), float(depth.max()) / 2
-    if not mask[0].any():  # else the highest part may be legs, whose head is above the picture
-        below_top = mask.any(1, keepdims=True).cumsum(0) / depth.max()
-        top = (depth * np.exp(-(1 + axis) * below_top)) ** 4  # a viewport that moves up and down loses it sooner
-        yield _TOP_WEIGHT * top / top.sum(), float(depth.max()) / 2
-    for radius in np.multiply(_HEAD_SIZES, depth.max()).tolist():
-        sigma = max(radius / np.sqrt(2), 1)
-        blurred = cv2.GaussianBlur(mask.astype(np.float32), (0, 0), sigma)
-        xx, yy, xy = (cv2.Sobel(blurred, -1, *orders, scale=sigma**2 / 4) for orders in ((2, 0), (0, 2), (1, 1)))
-        roundness = np.clip((xx * yy - xy**2) / _DISC, 0, 0.5) * (xx < 0)  # gaps are round too
-        above = np.maximum(np.cumsum(blurred, 0) / radius - 1, 0)
-        yield (roundness / sigma) ** 2 * np.exp(-_COVER_LOSS * above), radius
-
-
-def _measure_inside(weights: NDArray[Any], radius: float, axis: int) -> _Profile:
-    """Return the sum of the weights that the viewport shows at each position, with room for a radius around each."""
-    centers = np.arange(_CELLS) + 0.5 + axis * radius / 2  # a face lies below the round top of its head
-    to_end = np.minimum(centers, _CELLS - centers).clip(min=0)
-    return np.correlate(weights.sum(axis), np.minimum(to_end / (1.5 * radius + _MARGIN), 1), "valid")
+    totals = np.cumulative_sum(weights, include_initial=True)
+    cells = np.diff(np.interp(np.linspace(0, 1, _CELLS + travel + 1), np.linspace(0, 1, len(totals)), totals))
+    to_end = _CELLS / 2 - abs(np.arange(_CELLS) - (_CELLS - 1) / 2)
+    shown = np.correlate(cells, np.minimum(to_end / _MARGIN, 1))
+    center = np.average(np.arange(len(cells)) + 0.5, weights=cells)
+    off_center = (np.arange(travel + 1) - center) / _CELLS + 0.5
+    return np.asarray(_LOSS_COST * (shown.max() - shown) ** 2 + off_center**2)
 
 
 def _find_cheapest_path(costs: NDArray[np.float64], step: float) -> NDArray[np.intp]:

@@ -5,7 +5,7 @@ from dataclasses import replace
 from isomer.masks import Window, intersect_windows
 from isomer.media import RenderOptions
 from isomer.media.drawing.titles.title import Title
-from isomer.media.frame import Source
+from isomer.media.frame import FrameSource
 from isomer.media.writing.title_pass import choose_picture, place_title
 from isomer.options import VideoOptions
 from isomer.pipeline.outputs import select_maps
@@ -13,7 +13,7 @@ from isomer.pipeline.viewports import plan_viewports
 from isomer.storage import Results
 
 
-def fix_title(source: Source, results: Results, options: VideoOptions) -> VideoOptions:
+def fix_title(source: FrameSource, results: Results, options: VideoOptions) -> VideoOptions:
     """Return options with the size and the place that `find_title` gives their title; a sticker has its own."""
     if options.title is None or options.is_sticker:
         return options
@@ -24,7 +24,7 @@ def fix_title(source: Source, results: Results, options: VideoOptions) -> VideoO
     )
 
 
-def find_title(source: Source, results: Results, options: VideoOptions) -> tuple[Title, Window]:
+def find_title(source: FrameSource, results: Results, options: VideoOptions) -> tuple[Title, Window]:
     """Return the title of some options, placed, and the part of a frame for which it is laid out."""
     render_options, maps = RenderOptions.from_options(options, source), select_maps(results, options)
     pictures = results.pictures

@@ -4,6 +4,7 @@ from collections.abc import Callable, Iterable, Sequence
 from dataclasses import replace
 from functools import partial
 from pathlib import Path
+from typing import cast
 
 from isomer.media import Frame, FrameSource, OutputFormat, RenderOptions
 from isomer.media.reading.pipe import is_input_pipe
@@ -60,13 +61,14 @@ def write_results(
     times = [results.frame_times[position] for position in positions or range(len(results))]
     is_complete = frames is source or positions is not None
     index = None if options.frame is None else locate_frame(source, options.frame, times=times if is_complete else ())
+    frames = cast("FrameSource", frames)  # a crop and a title depend on all of them, not only on those of `source`
     with add_search(frames, results, options) as results:
-        render_options = RenderOptions.from_options(fix_title(source, results, options), source)
+        render_options = RenderOptions.from_options(fix_title(frames, results, options), source)
         if index is None:
             segmented = read(frames, results, options, positions=positions)
         else:
             render_options = replace(render_options, only_index=index)
             segmented = read_still(partial(read, frames), source, results, options, index, positions)
-        segmented = add_viewports(segmented, source, results, options)
+        segmented = add_viewports(segmented, frames, results, options)
         count = write_all(outputs, crop_source(source, results, options), segmented, render_options, source)
     return count if index is None else count._replace(total=1)

@@ -100,7 +100,7 @@ NETWORKS = {
             "dinov2",
             "describes what is seen",
             _APACHE,
-            ("dinov2.onnx", "dinov2_salience.npy", "dinov2_hair.npy"),
+            ("dinov2.onnx", "dinov2_salience.npy", "dinov2_hair.npy", "dinov2_heads.npy"),
             256,
             ("float32", "bfloat16", "int8"),
             quantized=("dinov2.onnx",),
