@@ -29,6 +29,7 @@ def main() -> None:
         "--defocus 12": [*photo, "--defocus", "12"],
         "--background lens": ["--background", "lens"],
         "--background lens:2": ["--background", "lens:2"],
+        "--aspect 9:16": [*photo, "--aspect", "9:16"],
     }
     os.environ["ISOMER_REUSE"] = "1"
     with tempfile.TemporaryDirectory() as folder:

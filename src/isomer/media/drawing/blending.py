@@ -12,11 +12,9 @@ import cv2
 import numpy as np
 from numpy.typing import NDArray
 
-from isomer import opencv
 from isomer.masks import find_window
 from isomer.media.drawing.background import Background, ColorBackground, ImageBackground, VideoBackground
 from isomer.media.drawing.foreground import Layer
-from isomer.media.drawing.layers import blend
 from isomer.media.drawing.spill import remove_spill
 from isomer.media.drawing.untouched import crop_layer
 from isomer.media.frame import Frame
@@ -154,8 +152,15 @@ def _wrap_light(image: Layer, alpha: NDArray[np.uint8], background: Layer, cell:
     """Return an image with the blurred background mixed into the rim of its object; `cell` is in pixels."""
     size = max(1, alpha.shape[1] // cell), max(1, alpha.shape[0] // cell)
 
-    def soften(plane: NDArray[Any]) -> NDArray[Any]:
-        return opencv.resize(opencv.gaussian_blur(downscale(plane, size), (0, 0), _WRAP_CELLS), plane.shape[1::-1])
+    def soften(plane: NDArray[Any]) -> cv2.typing.MatLike:
+        return cv2.GaussianBlur(downscale(plane, size), (0, 0), _WRAP_CELLS)
 
-    rim = opencv.scale_to_uint8(soften(~alpha), alpha=2 * weight)  # the blur is a half on the outline
-    return blend(image, [soften(plane) for plane in background], rim)
+    rim = cv2.convertScaleAbs(soften(~alpha), alpha=2 * weight)  # the blur is a half on the outline
+    rim = cv2.merge([rim] * 3) if len(image) == 1 else rim
+    # `layers.blend` would do, but its passes over the frame double the time of this look.
+    depth, wrapped = cv2.CV_8U if image[0].dtype == np.uint8 else cv2.CV_16U, []
+    for plane, behind in zip(image, background, strict=True):
+        glow = cv2.multiply(soften(behind), rim, scale=1 / 255, dtype=depth)
+        dimmed = cv2.multiply(plane, cv2.resize(cv2.bitwise_not(rim), plane.shape[1::-1]), scale=1 / 255, dtype=depth)
+        wrapped.append(cv2.add(dimmed, cv2.resize(glow, plane.shape[1::-1])))
+    return wrapped
