@@ -40,7 +40,7 @@ def _encode_view(rng: np.random.Generator, network: Dinov2, image: Image, heads:
     top, left = rng.integers(heads.shape - sides + 1)
     part = np.s_[top : top + sides[0], left : left + sides[1]]
     turns, step = rng.choice(4, p=(0.7, 0.1, 0.1, 0.1)), rng.choice((1, -1))
-    image, heads = (np.ascontiguousarray(np.rot90(plane[part][:, ::step], turns)) for plane in (image, heads))
+    image, heads = np.rot90(image[part][:, ::step], turns).copy(), np.rot90(heads[part][:, ::step], turns).copy()
     features = network(degrade(rng, resize_image(image, (SIDE, SIDE)))[0], SIDE)
     target = cv2.resize(heads, features.shape[:2], interpolation=cv2.INTER_AREA)
     # A small head never fills a cell.

@@ -1,7 +1,7 @@
 """A sticker: the object, cropped by one steady window per shot, with room for its rim."""
 
 import math
-from collections.abc import Generator, Iterable, Sequence
+from collections.abc import Callable, Generator, Iterable, Sequence
 from copy import deepcopy
 from dataclasses import dataclass, replace
 from fractions import Fraction
@@ -89,7 +89,8 @@ def crop_to_sticker(
 
     Only the alpha is kept meanwhile, so `images` has to give the frames of the source once more.
     """
-    spool, alphas = Spool(np.uint8), {}
+    spool = Spool(np.uint8)
+    alphas: dict[int, Callable[[], NDArray[np.uint8]]] = {}
 
     def keep_alpha(frame: SegmentedFrame) -> SegmentedFrame:
         if options.blending:  # the crop lacks the light of the scene
