@@ -11,7 +11,7 @@ from isomer.tracking.rules import Rules
 
 
 def test_the_nearest_anchors_move_to_the_few_frames_with_a_true_mask():
-    assert replay.place_anchors(71, [0, 24, 48], Rules()) == [0, 10, 24, 30, 40, 48, 60, 70]
+    assert replay.place_anchors(range(71), [0, 24, 48], Rules()) == [0, 10, 24, 30, 40, 48, 60, 70]
 
 
 @pytest.mark.heavy

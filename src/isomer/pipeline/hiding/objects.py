@@ -58,7 +58,7 @@ class HiddenObjects:
         assert options.hiding
         assert not lacks_search(results, options), "see `add_search`"
         self._results, self._names = CoverResults(results), options.hiding.names
-        self._found, self._found_shown = set[int](), set[int]()
+        self._found, self._found_shown, self._found_at_points = set[int](), set[int](), set[int]()
         self._shown, self._kept_singly, self.chosen = set[int](), set[int](), set[int]()
         self.hidden: set[int] | None = None
         if options.keep or options.drop:
@@ -73,6 +73,7 @@ class HiddenObjects:
             kept_there = [*kept_points, *list_names(keep), *(["all"] if "all" in keep else [])]
             dropped_there = [*dropped_points, *list_names(drop)]
             self._found, self._found_shown = _select_hidden(search, kept_there, dropped_there)
+            self._found_at_points, _ = _select_hidden(search, kept_points, ())
         self.hidden, exempt = _select_hidden(results, keep, drop)
         self._kept_singly = results.objects.select([value for value in keep if _is_single(value)], ()) or set()
 
@@ -185,7 +186,7 @@ class HiddenObjects:
         """Return the IDs of the search's objects that the results overrule in a frame.
 
         Somebody whom the search has named is exempt only as the one to show. Anything else is left to the results where
-        they know it, so what the user has uncovered stays so.
+        they know it, so what the user has uncovered stays so. They never overrule a point on a part that they lack.
         """
         results = self._results
         labels, found = read_label_pair(results, position)
@@ -200,7 +201,8 @@ class HiddenObjects:
                 exempt |= match_people(results, shown.id, named, position)
         others = [obj for obj in objects if obj.id not in named]
         left_out = {obj.id for obj in others if coverage(is_left_out, found == obj.id) >= MIN_OVERLAP}
-        return exempt | left_out | {obj.id for obj in others if obj.holder in exempt}
+        held = {obj.id for obj in others if obj.holder in exempt}
+        return (exempt | left_out | held) - self._found_at_points
 
 
 def _select_hidden(results: Results, keep: Selectors, drop: Selectors) -> tuple[set[int], set[int]]:
