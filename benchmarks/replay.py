@@ -26,7 +26,7 @@ from numpy.typing import NDArray
 
 from isomer.flow.shot import Shot
 from isomer.flow.warp import resize_map
-from isomer.masks import Logits
+from isomer.masks import Logits, Probability
 from isomer.media import Frame, open_frames
 from isomer.media.images.files import read_gray
 from isomer.options import SegmenterOptions
@@ -37,12 +37,13 @@ from isomer.runtime.network import Inputs, NetworkFunction
 from isomer.runtime.networks.sam2 import Sam2
 from isomer.storage.inputs import fingerprint_frames
 from isomer.system.files import atomic_path
-from isomer.tracking.agreement import agree, read_vote, sharpen
+from isomer.tracking.agreement import agree, sharpen
 from isomer.tracking.anchors import spread_anchors
 from isomer.tracking.held_things import find_held_things
-from isomer.tracking.references import Finder, Reference
+from isomer.tracking.references import Finder
 from isomer.tracking.rules import Rules
 from isomer.tracking.tracks import run_in_turn
+from isomer.tracking.votes import VoteReader
 
 type Arrays = list[NDArray[Any]]
 
@@ -122,16 +123,18 @@ class Replay:
         frames, rules = Shot(shot.__getitem__, range(len(shot))), self._rules
         finder = Finder(frames, self._sam, rules.side)
 
-        def vote(position: int) -> Reference:
+        def vote(position: int) -> Probability:
             file = self._store / f"{key}-{shot[position].index}.npz"
             [values] = recall(file, lambda: [prepare_vote(self._networks, False, frames, position)().probability])
-            return read_vote(position, values, finder.shape, rules)
+            return values
 
         labelled = [position for position, frame in enumerate(shot) if frame.index in video.truths]
-        votes = list(map(vote, place_anchors(range(len(shot)), labelled, rules)))
+        positions = place_anchors(range(len(shot)), labelled, rules)
+        read_vote = VoteReader(finder, positions, rules)
+        votes = [read_vote(position, vote(position)) for position in positions]
         anchors = agree(finder, votes, (), rules, run_in_turn)
         if rules.drawing_side != rules.side:
-            anchors = sharpen(Finder(frames, self._sam, rules.drawing_side), anchors, rules, run_in_turn)
+            anchors = sharpen(Finder(frames, self._sam, rules.drawing_side), anchors, (), rules, run_in_turn)
         things = find_held_things(finder, votes, anchors, rules, run_in_turn) or anchors
         for anchor, thing in zip(anchors, things, strict=True):
             yield shot[anchor.position], np.maximum(anchor.logits, thing.logits)

@@ -69,6 +69,6 @@ def test_best_does_not_keep_in_an_anchor_what_only_its_finer_close_up_takes(colo
     [(frame, truth)] = render_boxes(boxes, 1)
     color_sam.encode = confuse_the_colors
     finder = Finder(Shot(lambda _: frame, range(1)), color_sam, 672)
-    [drawn] = sharpen(finder, [Reference.from_mask(0, WHOLE_FRAME, truth == 1)], Rules(), run_in_turn)
+    [drawn] = sharpen(finder, [Reference.from_mask(0, WHOLE_FRAME, truth == 1)], (), Rules(), run_in_turn)
     assert color_sam.sides == [672]
     assert iou(drawn.mask, truth == 1) > 0.9

@@ -10,9 +10,10 @@ from isomer.media import Frame
 from isomer.runtime import Runtime
 from isomer.runtime.networks.sam2 import load_sam2
 from isomer.tracking.anchors import list_anchors
-from isomer.tracking.passes import ShotTracker, Vote
+from isomer.tracking.passes import ShotTracker
 from isomer.tracking.references import Finder
 from isomer.tracking.rules import Rules
+from isomer.tracking.votes import Vote
 
 HOST = MovingBox(RED, (90, 110), lambda index: (30 + index, 40))
 LENGTH = 14  # five anchors: 0, 3, 6, 10 and 13
@@ -84,3 +85,13 @@ def test_a_thing_in_half_of_the_votes_is_taken_or_left_for_the_whole_shot(speed,
     votes[[0, 13]] = labels[[0, 13]] == 1
     truths = labels > 0 if is_taken else labels == 1
     assert find_worst_overlap(track(images, votes), truths) > 0.9
+
+
+@pytest.mark.heavy
+def test_a_subject_with_weak_votes_stays_although_a_vote_misses_it():
+    stand = MovingBox(BLUE, (24, 24), lambda _: (200, 150))
+    images, labels = render(MovingBox(RED, (90, 110), lambda _: (30, 40)), stand)
+    votes = np.where(labels == 1, 0.51, labels == 2)
+    votes[0] = labels[0] == 2
+    masks = track(images, votes)
+    assert min(mask[labels[position] == 1].mean() for position, mask in masks.items()) > 0.9

@@ -5,21 +5,12 @@ from dataclasses import replace
 
 import numpy as np
 
-from isomer.flow.warp import resize_map
-from isomer.masks import Probability, iou, to_logits
-from isomer.objects.main_object import keep_main_object
+from isomer.masks import iou
 from isomer.objects.rules import RULES
-from isomer.tracking.close_up import place_window
 from isomer.tracking.disputes import apply_verdicts, judge_disputes
 from isomer.tracking.references import Finder, Reference
 from isomer.tracking.rules import Rules
 from isomer.tracking.tracks import RunPass
-
-
-def read_vote(position: int, probability: Probability, shape: tuple[int, int], rules: Rules) -> Reference:
-    """Return the main objects in a map of the main network."""
-    main = resize_map(keep_main_object(probability), *shape)
-    return Reference(position, place_window(main > rules.possible), to_logits(main))
 
 
 def agree(
@@ -63,17 +54,16 @@ def draw_from_others(
     return run(draw, range(len(anchors)))
 
 
-def sharpen(finder: Finder, agreed: Sequence[Reference], rules: Rules, run: RunPass) -> list[Reference]:
-    """Return agreed masks as a finder with more pixels draws them. One that would change much stays as it is."""
+def sharpen(
+    finder: Finder, agreed: Sequence[Reference], known: Sequence[Reference], rules: Rules, run: RunPass
+) -> list[Reference]:
+    """Return agreed masks as a finder with more pixels draws them. One that would change much stays as it is.
 
-    def draw(index: int) -> Reference:
-        own = agreed[index]
-        if not own.is_visible:
-            return own
-        found = finder.find(own, [own, *_choose_references(agreed, index, (), rules)], rules.references)
-        return found if iou(found.mask, own.mask) > RULES.same_mask else own
-
-    return run(draw, range(len(agreed)))
+    Each is drawn from the others again: given its own mask, SAM 2 would copy the coarse outline.
+    """
+    drawn = draw_from_others(finder, agreed, known, rules, run)
+    pairs = zip(drawn, agreed, strict=True)
+    return [replace(new, trust=old.trust) if iou(new.mask, old.mask) > RULES.same_mask else old for new, old in pairs]
 
 
 def _choose_references(

@@ -21,6 +21,7 @@ from isomer.tracking.tracks import RunPass
 _STEP = 2  # frames over which motion is measured
 _FLOW_NOISE = 0.001  # motion, as a fraction of the diagonal, that the flow shows for a thing at rest
 _PARALLAX = 2 / 3  # fraction of its surroundings' motion by which that of scenery may differ
+_MOST = 0.75  # fraction of the anchors
 
 
 class Verdict(NamedTuple):
@@ -153,14 +154,17 @@ def _is_taken_at_rest(
         if found:  # it has been judged for the whole shot
             return coverage(anchor.mask, found.mask) > 0.5
 
-    total, others = 0.0, {position: drawn.mask for position, (_, drawn) in anchors.items()}
+    total, dominated = 0.0, 0
     for position, logits in sightings.items():
         (vote, drawn), mask = anchors[position], logits > 0
         total += fmean([to_probability(vote.logits[mask]).mean(), coverage(drawn.mask, mask)])
-        others[position] = subtract(drawn.mask, mask)
+        dominated += coverage(mask, drawn.mask) > 0.5
     support = total / (len(sightings) + 1)  # as if one more anchor denied it, so that one alone is weak
-    is_only_object = len(sightings) > 1 and not any(mask.any() for mask in others.values())
-    return support > rules.support_at_rest or is_only_object
+
+    # However weak its votes are, the subject is what most anchors would be nearly empty without.
+    visible = sum(anchor.drawn.is_visible for anchor in anchors.values())
+    is_subject = len(sightings) > 1 and dominated >= _MOST * visible
+    return support > rules.support_at_rest or is_subject
 
 
 def _measure_moving_area(finder: Finder, sightings: Mapping[int, Logits], anchors: Mapping[int, _Opinions]) -> int:

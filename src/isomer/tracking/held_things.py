@@ -29,8 +29,8 @@ def find_held_things(
     drawn = draw_from_others(finder, extras, (), rules, run)
     things = [_rate(*opinions) for opinions in zip(drawn, votes, agreed, strict=True)]
     confirmed = [thing if thing.trust > 0.5 else _clear(finder, thing) for thing in things]
-    matches = (coverage(thing.mask, extra.mask) for thing, extra in zip(confirmed, extras, strict=True))
-    if sum(match > rules.min_overlap for match in matches) < needed:
+    gains = (subtract(thing.mask, holder.mask) for thing, holder in zip(confirmed, agreed, strict=True))
+    if sum(np.count_nonzero(gain) > min_area for gain in gains) < needed:
         return []
     if not any(moves_by_itself(finder, thing.mask, vote) for thing, vote in zip(confirmed, votes, strict=True)):
         return []  # it is rather the edge of a chair

@@ -3,7 +3,6 @@
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from itertools import pairwise
-from typing import NamedTuple
 
 import numpy as np
 
@@ -11,7 +10,7 @@ from isomer.flow.warp import resize_map
 from isomer.masks import Probability
 from isomer.objects.cropping import locate_in_part
 from isomer.objects.identities import Identities
-from isomer.tracking.agreement import agree, read_vote, sharpen
+from isomer.tracking.agreement import agree, sharpen
 from isomer.tracking.anchors import spread_anchors, spread_between
 from isomer.tracking.held_things import find_held_things
 from isomer.tracking.ids import give_ids
@@ -21,17 +20,7 @@ from isomer.tracking.references import Finder, Reference
 from isomer.tracking.rules import Rules
 from isomer.tracking.single_objects import SingleObjects
 from isomer.tracking.tracks import Anchor, Interval, RunPass, run_in_turn
-
-
-class Vote(NamedTuple):
-    """The main network's map of a frame, of any size, and what adds the bystanders, of which it has only traces."""
-
-    probability: Probability
-    add_bystanders: Callable[[Probability], Probability]
-
-
-type PrepareVote = Callable[[int], Callable[[], Vote]]
-"""Reads the frame at a position, and returns what runs the main network on it, which any thread may call."""
+from isomer.tracking.votes import PrepareVote, Vote, VoteReader
 
 
 @dataclass
@@ -78,10 +67,11 @@ class ShotTracker:
     ) -> list[Anchor]:
         """Return some new anchors with their objects, given the known anchors at their ends and trusted masks."""
         # The main network votes, and the votes agree on one mask of all main objects.
-        votes, masks = self._collect_votes(positions)
-        agreed = agree(self.finder, masks, [*(end.agreed for end in ends), *trusted], self.rules, self.run)
+        votes, masks = self._collect_votes(positions, ends)
+        known = [*(end.agreed for end in ends), *trusted]
+        agreed = agree(self.finder, masks, known, self.rules, self.run)
         if self.drawing_finder is not self.finder:
-            agreed = sharpen(self.drawing_finder, agreed, self.rules, self.run)
+            agreed = sharpen(self.drawing_finder, agreed, known, self.rules, self.run)
 
         # What the objects hold is drawn on its own, and so is what a prompt shows.
         objects = SingleObjects(self.drawing_finder, agreed, ends, self.rules)
@@ -127,14 +117,17 @@ class ShotTracker:
         masks = [*earlier, *(anchor.agreed for anchor in anchors if anchor.agreed.is_visible)]
         return sorted(dict.fromkeys(masks), key=lambda mask: -mask.trust)[: self.rules.references - 2]
 
-    def _collect_votes(self, positions: Sequence[int]) -> tuple[dict[int, Vote], list[Reference]]:
+    def _collect_votes(
+        self, positions: Sequence[int], ends: Sequence[Anchor]
+    ) -> tuple[dict[int, Vote], list[Reference]]:
         """Return the votes of some anchors, and the main objects in each."""
         nothing = Vote(np.zeros(self.finder.shape, np.float32), np.asarray)
+        read_vote = VoteReader(self.finder, [*positions, *(end.position for end in ends)], self.rules)
 
         def collect(anchor: tuple[int, Callable[[], Vote]]) -> tuple[Vote, Reference]:
             position, run_network = anchor
             vote = run_network()
-            mask = read_vote(position, vote.probability, self.finder.shape, self.rules)
+            mask = read_vote(position, vote.probability)
             if mask.is_visible:  # SAM 2 needs it next, and can read it while the main network has another anchor
                 self.finder.recall(mask)
             return vote, mask

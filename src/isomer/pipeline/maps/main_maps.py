@@ -19,7 +19,7 @@ from isomer.pipeline.maps.live_frames import Request
 from isomer.pipeline.maps.map_memory import MapMemory
 from isomer.pipeline.maps.screen_text import leave_out_page
 from isomer.pipeline.stream_networks import StreamNetworks
-from isomer.tracking.passes import Vote
+from isomer.tracking.votes import Vote
 
 
 def prepare_vote(
