@@ -76,7 +76,7 @@ def write_all(
 
 def _plan_writing(source: Source, output_count: int, options: RenderOptions) -> None:
     megapixels = 1 if options.is_sticker else max(math.prod(source.size) / 1e6, 0.5)
-    plan_frames(WRITING, source, output_count * megapixels)
+    plan_frames(WRITING, source if options.only_index is None else [options.only_index], output_count * megapixels)
     if options.messenger and (job := get_job()):
         count = math.ceil(options.messenger.max_seconds * source.fps)
         job.limit_frames(count + _FRAMES_AHEAD)
