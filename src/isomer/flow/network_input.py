@@ -1,6 +1,6 @@
 """Inputs of the network: each key frame with a color image of its optical flow."""
 
-from collections.abc import Container, Iterable, Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import replace
 from functools import partial
 from itertools import chain, islice
@@ -123,7 +123,7 @@ def _find_flow_ends(frames: FrameWindow, position: int, step: int) -> Iterator[F
     return (FlowEnds(frames.frame(position), frames.frame(position + n), n) for n in offsets)
 
 
-def _find_offsets(shot: Container[int], position: int, step: int) -> list[int]:
+def _find_offsets(shot: FrameWindow | range, position: int, step: int) -> list[int]:
     offsets = [
         next((direction * n for n in range(step, 0, -1) if position + direction * n in shot), 0)
         for direction in (1, -1)

@@ -147,7 +147,7 @@ class Stream:
         # anchors are known, and need no reading of their own.
         if can_read_ahead(video) or task.choose_objects:
             kept, anchors = KeptFrames(threads), tracked.expect_anchors(guess_count(video) or 0)
-            shots = _list_shots(video, kept.pick(frames, anchors), task, threads)
+            shots = _list_shots(video, kept.pick(threads.prefetch(frames), anchors), task)
             checked = video if isinstance(video, CheckedFrames) else CheckedFrames(cast("Iterable[AnyFrame]", video))
             maps = tracked.draw_file(SeekingVideo(checked, shots, self._options.window, threads, kept), shots, first)
         else:
@@ -240,14 +240,14 @@ class Stream:
         self._networks.warm_up(width, height)
 
 
-def _list_shots(video: Frames, frames: Iterator[Frame], task: MapTask, threads: VideoThreads) -> ShotList:
+def _list_shots(video: Frames, frames: Iterator[Frame], task: MapTask) -> ShotList:
     """Return the shots of a video from the notes, or else by reading the frames."""
     if note := task.notes.read(SHOTS):
         return ShotList.from_bytes(note)
     plan_frames(CUTTING, video)
     with timed("cuts"):
         # A chosen object is sought after a white flash too.
-        shots = ShotList.read(count_items(CUTTING, threads.prefetch(frames)), ends_at_blank=task.search.point is None)
+        shots = ShotList.read(count_items(CUTTING, frames), ends_at_blank=task.search.point is None)
     task.notes.write(SHOTS, shots.to_bytes())
     return shots
 

@@ -55,7 +55,7 @@ class SeekingVideo:
         ahead, in_order = _Cursor(frames, shots, crop), _Cursor(frames, shots, crop)
         threads.callback(ahead.close)
         threads.callback(in_order.close)
-        self._read_ahead = lambda position: kept.get(position, partial(ahead.read, position))
+        self._ahead, self._kept = ahead, kept
         self._read_in_order = lru_cache(_BEHIND)(lambda position: threads.park(in_order.read(position)))
         self._held = WeakValueDictionary[int, Frame]()
 
@@ -66,7 +66,7 @@ class SeekingVideo:
 
     def peek(self, position: int) -> Frame:
         """Return any frame, in any thread."""
-        return self._held.get(position) or self._read_ahead(position)
+        return self._held.get(position) or self._kept.get(position, partial(self._ahead.read, position))
 
 
 class _Cursor:
