@@ -88,7 +88,7 @@ def test_a_thing_in_half_of_the_votes_is_taken_or_left_for_the_whole_shot(speed,
 
 
 @pytest.mark.heavy
-def test_a_subject_with_weak_votes_stays_although_a_vote_misses_it():
+def test_a_subject_with_weak_votes_stays_where_a_vote_has_only_something_else():
     stand = MovingBox(BLUE, (24, 24), lambda _: (200, 150))
     images, labels = render(MovingBox(RED, (90, 110), lambda _: (30, 40)), stand)
     votes = np.where(labels == 1, 0.51, labels == 2)

@@ -10,7 +10,7 @@ from typing import NamedTuple
 import numpy as np
 
 from isomer.flow.own_motion import measure_motion_against_surroundings
-from isomer.masks import Logits, Mask, to_probability
+from isomer.masks import Logits, Mask, iou, to_probability
 from isomer.objects.geometry import coverage, draw_box, split_regions, subtract
 from isomer.tracking.close_up import CERTAIN, WHOLE_FRAME, place_window
 from isomer.tracking.references import Finder, Reference
@@ -103,14 +103,22 @@ def _leave(anchor: Reference, thing: Logits) -> Reference:
 def _find_disputed_regions(anchors: Mapping[int, _Opinions], min_area: float, rules: Rules) -> Iterator[Reference]:
     """Yield the separate regions that only one of the two opinions about an anchor has, or only some anchors."""
     drawn_regions = [split_regions(anchor.drawn.mask, min_area) for anchor in anchors.values()]
-    fewest = min((len(regions) for regions in drawn_regions if regions), default=0)
+    common = min(filter(None, drawn_regions), key=len, default=[])
 
     for (vote, drawn), regions in zip(anchors.values(), drawn_regions, strict=True):
+        ranked = sorted(regions, key=lambda region: -max(_compare(region, other) for other in common))
+        shared, further = ranked[: len(common)], ranked[len(common) :]
         voted_regions = split_regions(vote.mask, min_area)
         only_voted = [mask for mask in voted_regions if coverage(drawn.mask, mask) < rules.min_overlap]
-        only_drawn = [mask for mask in regions[:fewest] if coverage(vote.mask, mask) < rules.min_overlap]
-        for mask in *only_voted, *only_drawn, *regions[fewest:]:
+        only_drawn = [mask for mask in shared if coverage(vote.mask, mask) < rules.min_overlap]
+        for mask in *only_voted, *only_drawn, *further:
             yield Reference.from_mask(drawn.position, drawn.window, mask)
+
+
+def _compare(region: Mask, other: Mask) -> float:
+    """Return how likely the regions of two anchors are the same thing, by their places and sizes."""
+    smaller, larger = sorted(int(np.count_nonzero(mask)) for mask in (region, other))
+    return iou(region, other) + smaller / larger
 
 
 def _find_successors(finder: Finder, drawn: Sequence[Reference]) -> Iterator[Reference]:
