@@ -143,8 +143,7 @@ def test_a_blur_is_a_gaussian_of_its_radius(radius: int) -> None:
 @pytest.mark.parametrize(
     ("text", "suggestion"),
     [
-        *((text, "") for text in ("nothing.jpg", "#12345", "fff", "1,2,3,4", "blur:99999")),
-        *((text, "blur") for text in ("blur:", "blur:x")),
+        *((text, "") for text in ("nothing.jpg", "#12345", "fff", "1,2,3,4")),
         ("GREEN", "green"),
     ],
 )
@@ -164,7 +163,7 @@ def test_color_channels_above_255_are_refused() -> None:
         open_background("0,256,0", "cover")
 
 
-@pytest.mark.parametrize("text", ["blur:0", "blur:1001"])
+@pytest.mark.parametrize("text", ["blur:0", "blur:1001", "blur:99999", "blur:", "blur:x", "lens:2.5", "lens:-3"])
 def test_a_blur_radius_out_of_range_is_refused(text: str) -> None:
     with pytest.raises(ArgumentError, match=f"background={text}: its radius must be 1 to 1000 pixels"):
         open_background(text, "cover")

@@ -374,6 +374,8 @@ def open_background(background: str | Path, fit: str, canvas: Canvas = Canvas())
         return _parse_built_in(str(background), canvas.aspect)
     path = local_path(background)
     if not path.exists():
+        if str(background).startswith(("blur:", "lens:", "pixelate:")):
+            raise _explain_length(str(background))
         remedy = "use a color such as red or #ff8800, blur or a file"
         hint = suggest_file(path) or suggestion(str(background), [*COLORS, *EFFECTS])
         raise ArgumentError("background", background, f"no such color or file{hint}; {remedy}")
@@ -410,8 +412,7 @@ def _open_file(path: Path, fit: str | Placement, canvas: Canvas) -> ImageBackgro
 def _parse_built_in(text: str, aspect: Fraction) -> Background:
     kind, _, length = text.partition(":")
     if length and not 1 <= int(length) <= _MAX_LENGTH:
-        what = "size" if kind == "pixelate" else "radius"
-        raise ArgumentError("background", text, f"its {what} must be 1 to {_MAX_LENGTH} pixels")
+        raise _explain_length(text)
     pixels = int(length) if length else None
     effects = {
         "transparent": TransparentBackground(),
@@ -425,6 +426,11 @@ def _parse_built_in(text: str, aspect: Fraction) -> Background:
         return effects.get(kind) or ColorBackground(parse_color(text))
     except ValueError as error:
         raise ArgumentError("background", text, str(error)) from None
+
+
+def _explain_length(effect: str) -> ArgumentError:
+    what = "size" if effect.startswith("pixelate") else "radius"
+    return ArgumentError("background", effect, f"its {what} must be 1 to {_MAX_LENGTH} pixels, as a whole number")
 
 
 def fit_image(
