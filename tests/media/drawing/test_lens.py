@@ -109,7 +109,7 @@ def test_defocus_is_the_lens_on_each_picture_of_a_new_background(tmp_path: Path)
     ("options", "message"),
     [
         ({"background": "lens:0"}, "its radius must be 1 to 1000"),
-        ({"background": "lens:x"}, "no such color or file"),
+        ({"background": "lens:x"}, "its radius must be 1 to 1000"),
         ({"background": "lens", "invert": True}, "too weak to hide"),
         ({"background": "Lens:900", "invert": True, "keep": ["all"]}, "too weak to hide"),
         ({"defocus": 8}, "defocus=8: needs an image or a video"),
