@@ -3,7 +3,7 @@
 import cv2
 import numpy as np
 import pytest
-from flawed_results import FRAMES, open_flawed_session
+from flawed_results import FRAMES, open_flawed_session, store_labels
 from stand_ins.work import record_refined_frames
 
 from isomer.corrections.drawing import draw_flaw
@@ -71,3 +71,15 @@ def test_a_painted_mask_leaves_the_soft_outline_that_it_only_repeats():
     np.testing.assert_array_equal(result > 127, painted)
     assert np.abs(result.astype(int) - alpha)[:, :140].max() < 50
     assert result[99, 170:190].min() > 230
+
+
+def test_an_added_part_leaves_no_hole_where_the_mask_had_faded_toward_it():
+    values = np.zeros((192, 256), np.uint8)
+    values[60:130] = np.interp(np.arange(256), (80, 140), (255, 0))
+    missing = np.zeros_like(values, bool)
+    missing[60:130, 110:220] = True
+    with store_labels([np.uint8(values > 127)]) as results:
+        results.store_frame(0, values, None, np.uint8(values > 127))
+        add_flaw(results, 0, missing)
+        assert results.maps[0][70:120, :210].min() > 240
+        assert not results.maps[0][:50].any()

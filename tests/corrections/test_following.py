@@ -31,6 +31,16 @@ def list_frames_with(session, pixels):
     return [n for n, mask in enumerate(session.masks()) if mask[pixels[n]].mean() > 0.1]
 
 
+def doubt_all_answers(color_sam):
+    """Let the tracker find things in other frames, but never be sure of them."""
+
+    def doubt(features, points, decode=color_sam.decode_batch):
+        answers = decode(features, points)
+        return [[each._replace(logits=each.logits.clip(max=1.5)) for each in answer] for answer in answers]
+
+    color_sam.decode_batch = doubt
+
+
 @pytest.mark.parametrize("blind", [{2}, {1, 2, 3, 4}])
 def test_frames_in_which_the_tracker_misses_a_flaw_get_it_from_both_sides(color_sam, blind):
     calls = count(1)
@@ -98,3 +108,26 @@ def test_a_frame_with_a_painted_mask_gets_a_later_correction_of_another_place():
     session.add(remove(0, 162, 92))
     assert list_frames_with(session, thing) == []
     assert session.mask(2)[30:50, 80:100].all()
+
+
+def test_background_that_was_added_beside_an_object_does_not_stay_behind_it(color_sam):
+    body, wall = MovingBox(RED, (60, 100), lambda n: (100 - 25 * n, 40)), MovingBox(BLUE, (20, 50), lambda n: (160, 60))
+    frames, truth = zip(*render_boxes([body, wall], 3), strict=True)
+    session = Session([frame.image for frame in frames], store_labels([np.uint8(each == 1) for each in truth]))
+    doubt_all_answers(color_sam)
+    session.click(0, 170, 85)
+    assert list_frames_with(session, np.equal(truth, 2)) == [0]
+
+
+def test_a_flaw_that_is_never_recognized_again_changes_no_other_frame(color_sam):
+    session, thing = open_session(MovingBox(BLUE, (24, 24), lambda n: (130 + 12 * n, 80)), [True] * 6)
+    doubt_all_answers(color_sam)
+    session.add(remove(0, 142, 92))
+    assert list_frames_with(session, thing) == [1, 2, 3, 4, 5]
+
+
+def test_a_flaw_that_was_gone_comes_back_only_if_it_is_recognized(color_sam):
+    session, thing = open_session(MovingBox(BLUE, (24, 24), lambda n: (130 + 12 * n, 80)), [True, False, True])
+    doubt_all_answers(color_sam)
+    session.add(remove(0, 142, 92))
+    assert list_frames_with(session, thing) == [2]

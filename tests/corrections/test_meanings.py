@@ -6,6 +6,7 @@ from drawn_objects import BLUE, HEIGHT, RED, WIDTH, MovingBox, render_boxes
 from flawed_results import ON_SHADOW, save_flawed_project, store_labels
 
 from isomer import Session
+from isomer.corrections.flaws import FlawSearch, Proposal, Traits
 from isomer.errors import InputError
 from isomer.objects.corrections import Correction
 from isomer.pipeline import add_corrections
@@ -59,3 +60,48 @@ def test_a_meaning_that_a_new_click_lacks_is_refused(tmp_path):
     with pytest.raises(InputError, match=r"frame 5: the click has only \d meanings; choose one of them"):
         add_corrections(path, [Correction(5, remove=(ON_SHADOW,), meaning=20)])
     assert path.read_bytes() == stored
+
+
+def rank_proposals(shown, point, adds, proposals):
+    """Return the first flaw, given masks with whether they are regions of one color, and with their `edge`."""
+    search = FlawSearch(np.zeros((*shown.shape, 3), np.uint8), shown, shown != adds, point, adds)
+    plain = Traits(*[0] * len(Traits._fields))
+    return search.rank([Proposal(mask, plain._replace(edge=edge), is_color) for mask, is_color, edge in proposals])[0]
+
+
+def draw_boxes(*boxes):
+    mask = np.zeros((100, 200), bool)
+    for x, y, width, height in boxes:
+        mask[y : y + height, x : x + width] = True
+    return mask
+
+
+def test_a_region_of_the_clicked_color_does_not_leak_into_a_twig():
+    body, arm, twig = (0, 0, 60, 100), (60, 50, 60, 30), (100, 5, 2, 45)
+    proposals = [(draw_boxes(arm, twig), True, 1), *[(draw_boxes(arm), False, 0)] * 3]
+    flaw = rank_proposals(draw_boxes(body), (0.45, 0.65), True, proposals)
+    assert flaw[draw_boxes(arm)].mean() > 0.95
+    assert flaw[draw_boxes(twig)].mean() < 0.1
+
+
+@pytest.mark.parametrize(("hand", "loses_arm"), [([(130, 20, 30, 60)], False), ([], True)], ids=["hand", "no hand"])
+def test_in_doubt_a_removal_cuts_nothing_off(hand, loses_arm):
+    body, arm, gap = (0, 0, 90, 100), (90, 30, 40, 16), (90, 46, 40, 30)
+    proposals = [*[(draw_boxes(arm, gap), False, 0)] * 3, (draw_boxes(gap), False, 0)]
+    flaw = rank_proposals(draw_boxes(body, arm, gap, *hand), (0.55, 0.55), False, proposals)
+    assert flaw[draw_boxes(gap)].mean() > 0.7
+    assert flaw[draw_boxes(arm)].mean() == pytest.approx(int(loses_arm), abs=0.2)
+
+
+def test_a_click_on_what_a_correction_has_added_takes_back_only_that():
+    """The post has the color of the person's leg."""
+    boxes = [(RED, (100, 70), 20, 20), (BLUE, (30, 70), 90, 90), (BLUE, (40, 70), 120, 90)]
+    moving = [MovingBox(color, size, lambda n, x=x, y=y: (x + 2 * n, y)) for color, size, x, y in boxes]
+    frames, truth = zip(*render_boxes(moving, 3), strict=True)
+    session = Session([frame.image for frame in frames], store_labels([np.uint8(np.isin(t, (1, 2))) for t in truth]))
+    session.click(1, 140, 125)
+    assert np.array(list(session.masks()))[np.equal(truth, 3)].mean() > 0.9
+    session.click(1, 140, 125, remove=True)
+    masks = np.array(list(session.masks()))
+    assert masks[np.equal(truth, 3)].mean() < 0.1
+    assert masks[np.equal(truth, 2)].mean() > 0.8

@@ -19,6 +19,8 @@ _HALO = 12  # distance in pixels up to which the faint rim of a removed thing go
 _MIN_VALUE = 8  # of a plane, times 255; less changes nothing, so that a patch ends somewhere
 _MAX_VALUE = 254  # where a map goes from 0 to 255 at once, the edges keep its steps
 _SURE = np.float32(0.9)  # lowest probability in an added flaw
+_SOLID = 0.97  # probability below which the edge network may cut into a mask
+_MAX_SEAM = 40  # width in pixels over which a mask may fade toward what it lacks
 
 type _Pixels = Probability | Mask | None
 
@@ -33,8 +35,8 @@ def draw_target(layers: Layers, target: Target) -> Patch:
 def draw_flaw(layers: Layers, target: Target, flaw: Mask) -> Patch:
     """Return the patch that adds or removes the pixels of a flaw in a frame."""
     if target.change is Change.ADD:
-        seam = layers.main_mask & grow(flaw, 2 * RIM)  # the old outline would show as a line
-        added = np.maximum(soften(flaw | seam), _SURE * flaw)  # a blur would leave a thin thing unsure
+        added = soften(flaw | _find_seam(layers, flaw))
+        added = np.maximum(added, _SURE * flaw)  # a blur would leave a thin thing unsure
         return create_patch(layers, added=added, object_id=target.object_id)
     scraps = find_scraps(layers.mask_of(layers.find_owner(flaw)) & ~flaw, flaw, SCRAP * np.count_nonzero(flaw))
     return create_patch(layers, removed=_cover_removed(layers, flaw | scraps))
@@ -118,6 +120,14 @@ def create_patch(layers: Layers, added: _Pixels = None, removed: _Pixels = None,
         ids[rims] = np.where(layers.owners > 0, layers.owners, object_id)[rims]
         ids[new] = object_id
     return Patch(planes[0], planes[1], resize_labels(ids, layers.stored_shape))
+
+
+def _find_seam(layers: Layers, added: Mask) -> Mask:
+    """Return the pixels of the mask in which it has faded toward an added part. They would show as a line or a hole."""
+    mask = layers.main_mask
+    seam = mask & grow(added, 2 * RIM)
+    unsure = mask & (layers.probability < _SOLID) & grow(added, _MAX_SEAM) & (distance_to(~(mask | added)) > RIM)
+    return seam | touched_regions(unsure, seam)
 
 
 def _find_added_parts(layers: Layers, claimed: Mask) -> Mask:

@@ -9,14 +9,15 @@ import math
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
+import cv2
 import numpy as np
 from numpy.typing import NDArray
 
 from isomer.corrections.color_evidence import ColorModel, compare_colors, is_gap, measure_edge, raise_contrast
 from isomer.corrections.parts import RIM, SCRAP, find_scraps, grow, select_touching, surround
-from isomer.masks import Logits, Mask, find_window, iou, touched_regions
+from isomer.masks import Logits, Mask, Window, find_window, iou, label_mask, touched_regions
 from isomer.media.images.resize import downscale
-from isomer.objects.geometry import Box, Point, coverage, depth_in, draw_box, draw_points, spread_points
+from isomer.objects.geometry import Box, Point, coverage, depth_in, distance_to, draw_box, draw_points, spread_points
 from isomer.runtime.networks.sam2 import SMALL_SIDE, Sam2
 from isomer.tracking.close_up import CloseUp
 
@@ -30,9 +31,13 @@ _MIN_COLOR_AREA = 60  # pixels of a region of one color; less is a blot of some 
 _COLOR_WEIGHT = 0.5  # of the evidence of colors, which one point gives less surely than a corrected flaw
 _USUAL_AREA = 0.001  # of a flaw, as a fraction of the square of the frame's diagonal
 _CENTRAL = 0.8  # depth of a click in a flaw, as a fraction of the largest, from which on it is in the middle
-_MAJORITY = 0.6  # of the proposals that a pixel of the first flaw needs; to take too little does less harm
+_PIXEL_WEIGHTS = 0.9, 0.55, -1.5  # of the votes of all proposals, of SAM 2's alone, and of a pixel's remoteness
+_DISSENT = 0.03  # fraction that is added to the votes on both sides, so that none is certain
+_BLUR = 2  # deviation in pixels of the blur of the votes
+_LEVELS = 0, 3, -2  # evidence that the pixels of the first flaws need, as logits
+_MIN_PIECE = 40  # pixels from which on a piece of an object counts
 _SAME_FLAW = 0.5  # IoU from which on two proposals are one meaning
-_MAX_FLAWS = 4
+_MAX_FLAWS = 5
 
 
 class Traits(NamedTuple):
@@ -85,7 +90,8 @@ class FlawSearch:
         self._diagonal = math.hypot(*shown.shape)
         self._clicked = draw_points([point], shown.shape, 1)
         self._near = grow(self._clicked, SPOT) & changeable
-        self._spot = self._clicked if changeable[self._clicked].all() else self._near
+        self._is_hit = bool(changeable[self._clicked].all())
+        self._spot = self._clicked if self._is_hit else self._near
         self._distances = compare_colors(self._small, self._spot)
 
     def propose(self, sam: Sam2) -> list[Proposal]:
@@ -156,22 +162,53 @@ class FlawSearch:
         return Proposal(mask, traits, is_color)
 
     def rank(self, proposals: Sequence[Proposal], weights: Traits = WEIGHTS) -> list[Mask]:
-        """Return the different flaws: what the majority has, the best region of one color, then the other proposals."""
+        """Return the different flaws: the likely pixels, fewer and more of them, then the best single proposals."""
         if not proposals:
             return []
-        part = find_window(np.any([proposal.mask for proposal in proposals], 0))
-        pixels = np.array([proposal.mask[part].ravel() for proposal in proposals], np.float32)
+        part = find_window(np.any([proposal.mask for proposal in proposals], 0), 3 * _BLUR)
+        masks = np.array([proposal.mask[part] for proposal in proposals], np.float32)
         odds = np.exp(np.array([proposal.traits for proposal in proposals]) @ weights)
-        majority = np.zeros_like(self._shown)
-        majority[part] = (odds @ pixels > _MAJORITY * odds.sum()).reshape(majority[part].shape)
+        is_color = np.array([proposal.is_color for proposal in proposals])
+        evidence = np.full(self._shown.shape, -np.inf, np.float32)
+        evidence[part] = self._weigh_pixels(masks, odds, is_color, part)
+        likely, fewer, more = (touched_regions((evidence > each) & self._changeable, self._spot) for each in _LEVELS)
+        if self._severs(likely) and not self._severs(fewer):
+            likely, fewer = fewer, likely
 
+        pixels = masks.reshape(len(masks), -1)
         common, areas = pixels @ pixels.T, pixels.sum(1)
         agreement = common / (areas[:, None] + areas - common) @ odds
-        ranked = [proposals[number].mask for number in np.argsort(-agreement, kind="stable")]
-        of_color = [proposals[n].mask for n in np.argsort(-odds, kind="stable") if proposals[n].is_color]
+        is_cut_off = [proposal.traits.is_cut_off for proposal in proposals]  # nobody means the shape of a close-up
+        ranked = [proposals[number].mask for number in np.lexsort((-agreement, is_cut_off))]
+        of_color = [proposals[number].mask for number in np.argsort(-odds, kind="stable") if is_color[number]]
 
         flaws: list[Mask] = []
-        for mask in touched_regions(majority, self._spot), *of_color[:1], *ranked:
+        for mask in likely, fewer, more, *of_color[:1], *ranked:
             if len(flaws) < _MAX_FLAWS and mask.any() and all(iou(mask, other) < _SAME_FLAW for other in flaws):
                 flaws.append(mask)
         return flaws
+
+    def _severs(self, flaw: Mask) -> bool:
+        """Whether removing a flaw cuts a piece off its object, such as a hand if the gap looks like the sleeve."""
+        rest = touched_regions(self._shown, flaw) & ~flaw
+        areas = np.bincount(label_mask(rest)[1].ravel())[1:]
+        return not self._adds and np.count_nonzero(areas > max(SCRAP * np.count_nonzero(flaw), _MIN_PIECE)) > 1
+
+    def _weigh_pixels(
+        self, masks: NDArray[np.float32], odds: NDArray[np.float64], is_color: NDArray[np.bool], part: Window
+    ) -> Logits:
+        """Return the evidence that each pixel in a part of the frame is wrong, given the proposals there, [N, h, w]."""
+        changeable = self._changeable[part].astype(np.float32)
+        votes = np.average(masks, 0, odds).astype(np.float32)
+        blurred, room = (cv2.GaussianBlur(values, (0, 0), _BLUR) for values in (votes, changeable))
+        # One color may outvote all of SAM 2's proposals, and leak into twigs. So these count again, and more evenly.
+        of_sam = np.average(masks, 0, np.sqrt(odds) * ~is_color) if not is_color.all() else votes
+        # People click the middle of a flaw, so little of it is much further from the outline than the click.
+        distances = distance_to(~self._changeable).clip(0, self._diagonal)[part] + RIM
+        remoteness = np.log(distances / distances[self._spot[part]].max()).clip(0) * self._is_hit
+        witnesses = _to_evidence(blurred / room.clip(0.01)), _to_evidence(of_sam), remoteness
+        return np.asarray(np.tensordot(_PIXEL_WEIGHTS, witnesses, 1), np.float32)
+
+
+def _to_evidence(votes: NDArray[np.float32]) -> Logits:
+    return np.log((votes + _DISSENT) / (1 - votes + _DISSENT))

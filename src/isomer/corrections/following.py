@@ -10,7 +10,7 @@ from typing import NamedTuple
 import numpy as np
 from numpy.typing import NDArray
 
-from isomer.corrections.parts import RIM, grow, select_touching
+from isomer.corrections.parts import RIM, find_holes, grow, select_touching
 from isomer.corrections.rigid_shape import RigidShape
 from isomer.corrections.witnesses import REACH, Mark, Memories, compare_pixels, memorize, weigh
 from isomer.flow import DISFlow
@@ -122,19 +122,23 @@ class FlawFollower:
         for position in positions:
             if self._partner and position not in range(mark.position, self._partner.position, positions.step):
                 self._partner = None
+            may_end = not (is_patient or self._partner)
             if is_repeated(trail.image, image := mark.read_image(position)):
                 frame = replace(last, position=position) if last else self._repeat_mark(position, trail)
             else:
-                frame, trail = self._visit(position, self._carry(trail, image))
+                frame, trail = self._visit(position, self._carry(trail, image), was_gone=may_end and misses > 0)
                 misses = 0 if frame.flaw.any() else misses + 1
                 doubts = 0 if frame.is_recognized else doubts + frame.mends
-            if (misses >= _PATIENCE or doubts >= _MAX_DOUBTS) and not (is_patient or self._partner):
+            if may_end and doubts >= _MAX_DOUBTS:  # it has gone over to something else, in all of these frames
+                waiting = [earlier for earlier in waiting if earlier.is_recognized]
+                break
+            if may_end and misses >= _PATIENCE:
                 break
             last = frame
             if frame.mends:
                 self._look_back(waiting, trail)
             waiting.append(frame)
-            waiting_count = int(frame.is_in_doubt) if frame.mends else _MAX_WAITING
+            waiting_count = int(frame.is_in_doubt) if frame.mends and not (may_end and doubts) else _MAX_WAITING
             while len(waiting) > waiting_count:
                 yield _finish(waiting.pop(0))
         yield from map(_finish, waiting)
@@ -142,7 +146,8 @@ class FlawFollower:
     def _repeat_mark(self, position: int, trail: _Trail) -> _Frame:
         """Return a frame that shows the same as the marked one."""
         mark, known = self._mark, np.zeros_like(trail.belief)
-        return _Frame(position, self._read_stored(position), mark.close_up, trail, known, mark.flaw, mends=True)
+        stored = self._read_stored(position)
+        return _Frame(position, stored, mark.close_up, trail, known, mark.flaw, mends=True, is_recognized=True)
 
     def _carry(self, trail: _Trail, image: NDArray[np.uint8]) -> _Trail:
         """Return a trail as it lies in the next image."""
@@ -155,8 +160,11 @@ class FlawFollower:
         belief = compare_pixels(look_up(trail.belief, sources), look_up(trail.image, sources), image)
         return _Trail(image, move(trail.place), belief, move(trail.marked), trail.memories)
 
-    def _visit(self, position: int, arrival: _Trail) -> tuple[_Frame, _Trail]:
-        """Return a frame as the marks and the frames before show it, and its trail."""
+    def _visit(self, position: int, arrival: _Trail, was_gone: bool) -> tuple[_Frame, _Trail]:
+        """Return a frame as the marks and the frames before show it, and its trail.
+
+        A flaw that `was_gone` comes back only if it is recognized. Anything else would come and go.
+        """
         mark, partner, stored = self._mark, self._partner, self._read_stored(position)
         at_rest = mark.find_at_rest(arrival.image)
         if partner:
@@ -178,13 +186,17 @@ class FlawFollower:
             found = place & bool(select_touching(place & stored.changeable, place, stored.mask, rim=1).any())
         else:
             found = self._find(frame, evidence, place)
-        frame.flaw = found | self._sweep(arrival.marked & (evidence > 0), stored)
-        frame.mends = bool((found & (stored.mask != mark.adds)).any())
+        mended = found & (stored.mask != mark.adds)
+        if found.any():
+            judged = mended if mended.any() else found  # the haze around a thing is not like it
+            likeness = float(thing[judged].mean() + 2 * _MARK_WEIGHT * at_rest[judged].mean())
+            frame.is_recognized = frame.shape is not None or likeness > _RECOGNIZED
+        if was_gone and mended.any() and not frame.is_recognized:
+            found = mended = np.zeros_like(found)
+        frame.flaw, frame.mends = found | self._sweep(arrival.marked & (evidence > 0), stored), bool(mended.any())
 
         trail, memories = arrival, arrival.memories
         if found.any():
-            likeness = float(thing[found].mean() + 2 * _MARK_WEIGHT * at_rest[found].mean())
-            frame.is_recognized = frame.shape is not None or likeness > _RECOGNIZED
             # The stored mask may have a part of the thing by now, which it may lose again.
             place = found | ((thing > _RECOGNIZED) & grow(place, RIM))
             memories = memories._replace(thing=memorize(close_up, place, mark.memories.thing))
@@ -239,6 +251,10 @@ class FlawFollower:
         differs = (evidence > 0) & stored.changeable
         touching = select_touching(differs, near, stored.mask & ~differs, rim=1)
         flaw = touching & grow(place, self._reach)
+        if self._mark.adds:
+            is_object = logits - frame.known > _RECOGNIZED
+            flaw &= ~self._mark.find_detached(flaw, stored.mask, is_object)
+            flaw |= find_holes(flaw, stored.mask) & is_object  # a fold has colors that the marked frame may lack
         area, core = np.count_nonzero(flaw), np.count_nonzero(flaw & (evidence > _SURE))
         is_sure = core >= max(min(_MIN_GROWTH * self._area, _MIN_AREA), _MIN_SHARE * area) and colors[flaw].mean() > 0
         has_spread = coverage(near, touching) < _MIN_SHARE or area > _MAX_GROWTH * max(self._area, int(place.sum()))

@@ -48,9 +48,15 @@ class Layers:
         return resize_map(probability, *self.shape) >= self._results.threshold
 
     @cached_property
+    def corrected(self) -> Mask:
+        """Pixels that corrections have given to an object, or taken from one."""
+        before, after = (Layers(each, self._position, self.shape) for each in (self._results.at_step(0), self._results))
+        return before.mask != after.mask
+
+    @property
     def added(self) -> Mask:
         """Pixels that only corrections have given to an object."""
-        return self.mask & ~Layers(self._results.at_step(0), self._position, self.shape).mask
+        return self.mask & self.corrected
 
     @property
     def leftovers(self) -> Mask:

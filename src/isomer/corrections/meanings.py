@@ -161,7 +161,10 @@ class Click:
         shown = layers.main_mask if self._adds else layers.mask
         search = FlawSearch(self._tracker.shot.image(self._position), shown, changeable, self._point, self._adds)
         if flaws := search.rank(search.propose(self._sam)):
-            return [Meaning(mask, False) for mask in flaws]
+            if layers.corrected[self._cell]:  # it most likely takes back what an earlier correction has overdone
+                taken_back = touched_regions(flaws[0] & grow(layers.corrected, RIM), near)
+                flaws.insert(0, taken_back)
+            return [Meaning(mask, False) for mask in flaws if mask.any()]
         return [Meaning(near, False)] if changeable[self._cell] or not self._adds else []
 
 

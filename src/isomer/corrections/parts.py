@@ -58,3 +58,10 @@ def find_scraps(rest: Mask, beside: Mask, max_area: float) -> Mask:
     attached = touched_regions(rest, grow(beside, RIM))
     regions = label_mask(attached)[1]
     return np.asarray(attached & (np.bincount(regions.ravel()) < max_area)[regions])
+
+
+def find_holes(part: Mask, mask: Mask) -> Mask:
+    """Return the small holes and the narrow notches that a part has, alone or with the mask to which it is added."""
+    united = part | mask
+    closed = cv2.morphologyEx(part.view(np.uint8), cv2.MORPH_CLOSE, create_disc(2 * RIM)) > 0
+    return (closed & ~united) | find_scraps(~(closed | united), part, SCRAP * np.count_nonzero(part))

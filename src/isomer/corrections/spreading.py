@@ -11,6 +11,7 @@ from isomer.corrections.following import FlawFollower, StoredFrame
 from isomer.corrections.history import add_patch
 from isomer.corrections.layers import Layers
 from isomer.corrections.marks import spare_marks
+from isomer.corrections.parts import RIM, grow
 from isomer.corrections.target import Change, Target
 from isomer.corrections.witnesses import Mark
 from isomer.corrections.workspace import Workspace
@@ -21,6 +22,7 @@ from isomer.storage import Results
 from isomer.storage.patch import Patch
 
 _CONSPICUOUS = 0.25  # probability or alpha from which on a leftover catches the eye
+_TAKEN_BACK = 0.9  # fraction of a flaw that earlier corrections have made, from which on it is their mistake
 _MAX_PARTNERS = 4  # earlier marks on one side that are compared with a new one
 
 type _Patches = Iterator[tuple[int, Patch, bool]]  # with its position, and whether it can be seen
@@ -69,13 +71,16 @@ def _follow_flaw(workspace: Workspace, number: int, target: Target, later: range
     adds, correction = target.change is Change.ADD, workspace.results.corrections[number - 1]
     first = workspace.read_layers(target.position, number - 1)
     has_bystanders = not adds and coverage(~first.main_mask, first.mask & target.mask) > 0.5
+    # What mends an earlier correction has no business where that has changed nothing.
+    takes_back = not correction.brush and coverage(grow(first.corrected, RIM), target.mask) > _TAKEN_BACK
 
     def read_stored(position: int) -> StoredFrame:
         seen = workspace.read_seen(position, adds, number - 1, has_bystanders)
-        is_corrected = workspace.read_layers(position, 0).mask != workspace.read_layers(position, number - 1).mask
         changeable = seen.find_changeable(adds)
+        if takes_back:
+            changeable = changeable & grow(seen.corrected, 2 * RIM)
         conspicuous = changeable if adds else seen.probability >= _CONSPICUOUS
-        return StoredFrame(seen.main_mask if adds else seen.mask, changeable, conspicuous, is_corrected)
+        return StoredFrame(seen.main_mask if adds else seen.mask, changeable, conspicuous, seen.corrected)
 
     def create_mark(marked: Target) -> Mark:
         shot = workspace.open_tracker(marked.position).shot

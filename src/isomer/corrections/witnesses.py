@@ -16,9 +16,9 @@ from isomer import opencv
 from isomer.corrections.color_evidence import ColorModel
 from isomer.corrections.parts import RIM, grow, surround
 from isomer.flow.shot import Shot
-from isomer.masks import Logits, Mask, Probability, find_window, iou
+from isomer.masks import Logits, Mask, Probability, find_window, iou, label_mask
 from isomer.media.images.resize import downscale
-from isomer.objects.geometry import depth_in, draw_box
+from isomer.objects.geometry import coverage, depth_in, draw_box
 from isomer.runtime.networks.sam2 import SMALL_SIDE, Memory, Sam2
 from isomer.tracking.close_up import CERTAIN, CloseUp, Sought
 
@@ -29,6 +29,7 @@ _MARGIN = 10  # around a flaw in its close-up, as a multiple of half its thickne
 _MARGINS = 0.05, 0.1  # its limits, as fractions of the frame's diagonal
 _THING_WEIGHT = 0.3  # of the logits of the flaw as a thing, beside those of the corrected object
 _SAME_FLAW = 0.3  # IoU from which on two marks mean one flaw
+_MIN_CONTACT = 0.25  # of an added part with its object, as a fraction of that in the marked frame
 _RESTING = 0.25, 0.5  # fractions of a flaw's edges that look as before, between which it begins to be at rest
 _SAME, _CHANGED = 4, 12  # levels of a color up to which a pixel looks as before, and from which on it does not
 
@@ -64,6 +65,7 @@ class Mark:
         self._edges = np.square(contrast + np.float32(1)) * grow(flaw, RIM)
         others = draw_box(self.close_up.window, flaw.shape) & (corrected != adds) & (automatic != adds)
         self.colors = ColorModel(self.image, [flaw], others)
+        self._contact = _measure_contact(flaw, corrected)
         # About something apart from it, the object tells nothing.
         is_attached = (corrected & ~flaw & grow(flaw, REACH * self.diagonal)).any()
         self.memories = Memories(
@@ -85,6 +87,18 @@ class Mark:
         resting = compare_pixels(self._edges, self.image, image).sum() / self._edges.sum()
         belief = self.flaw * np.float32(np.interp(resting, _RESTING, (0, 1)))
         return compare_pixels(belief, self.image, image)
+
+    def find_detached(self, added: Mask, mask: Mask, is_sure: Mask) -> Mask:
+        """Return the unsure regions of an added part that have come off a frame's mask, unlike the marked part.
+
+        These are background that was marked with the part, and has stayed behind.
+        """
+        detached = np.zeros_like(added)
+        count, regions = label_mask(added)
+        for region in (regions == number for number in range(1, count)):
+            if (_measure_contact(region, mask) < _MIN_CONTACT * self._contact).all() and is_sure[region].mean() < 0.5:
+                detached |= region
+        return detached
 
     def is_same_flaw(self, other: Mark) -> bool:
         """Return whether SAM 2 finds this flaw where another one is marked."""
@@ -119,6 +133,12 @@ def weigh(
         return thing, nothing
     wrong = found[1].logits if mark.adds else -found[1].logits
     return thing, np.where(draw_box(close_up.window, place.shape), wrong + _THING_WEIGHT * thing, nothing)
+
+
+def _measure_contact(part: Mask, mask: Mask) -> NDArray[np.float64]:
+    """Return how much of a part's surroundings a mask has, in pixels and as a fraction."""
+    around = grow(part, RIM) & ~part
+    return np.array([np.count_nonzero(around & mask), coverage(mask, around)])
 
 
 def compare_pixels(belief: Probability, image: NDArray[np.uint8], other: NDArray[np.uint8]) -> Probability:
