@@ -17,7 +17,17 @@ from isomer.corrections.color_evidence import ColorModel, compare_colors, is_gap
 from isomer.corrections.parts import RIM, SCRAP, find_scraps, grow, select_touching, surround
 from isomer.masks import Logits, Mask, Window, find_window, iou, label_mask, touched_regions
 from isomer.media.images.resize import downscale
-from isomer.objects.geometry import Box, Point, coverage, depth_in, distance_to, draw_box, draw_points, spread_points
+from isomer.objects.geometry import (
+    Box,
+    Point,
+    coverage,
+    depth_in,
+    distance_to,
+    draw_box,
+    draw_points,
+    largest_region,
+    spread_points,
+)
 from isomer.runtime.networks.sam2 import SMALL_SIDE, Sam2
 from isomer.tracking.close_up import CloseUp
 
@@ -189,8 +199,8 @@ class FlawSearch:
         return flaws
 
     def _severs(self, flaw: Mask) -> bool:
-        """Whether removing a flaw cuts a piece off its object, such as a hand if the gap looks like the sleeve."""
-        rest = touched_regions(self._shown, flaw) & ~flaw
+        """Whether removing a flaw cuts a piece off the main object, such as a hand beside a dark gap."""
+        rest = largest_region(self._shown) & ~flaw  # what lies beside the main object may well be taken apart
         areas = np.bincount(label_mask(rest)[1].ravel())[1:]
         return not self._adds and np.count_nonzero(areas > max(SCRAP * np.count_nonzero(flaw), _MIN_PIECE)) > 1
 
