@@ -202,7 +202,8 @@ class FlawSearch:
         """Whether removing a flaw cuts a piece off the main object, such as a hand beside a dark gap."""
         rest = largest_region(self._shown) & ~flaw  # what lies beside the main object may well be taken apart
         areas = np.bincount(label_mask(rest)[1].ravel())[1:]
-        return not self._adds and np.count_nonzero(areas > max(SCRAP * np.count_nonzero(flaw), _MIN_PIECE)) > 1
+        min_area = max(SCRAP * int(np.count_nonzero(flaw)), _MIN_PIECE)
+        return not self._adds and int(np.count_nonzero(areas > min_area)) > 1
 
     def _weigh_pixels(
         self, masks: NDArray[np.float32], odds: NDArray[np.float64], is_color: NDArray[np.bool], part: Window

@@ -51,7 +51,7 @@ class Layers:
     def corrected(self) -> Mask:
         """Pixels that corrections have given to an object, or taken from one."""
         before, after = (Layers(each, self._position, self.shape) for each in (self._results.at_step(0), self._results))
-        return before.mask != after.mask
+        return before.mask ^ after.mask
 
     @property
     def added(self) -> Mask:

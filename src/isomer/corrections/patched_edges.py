@@ -113,7 +113,8 @@ class PatchedEdges:
         may_rise = _fall_off(is_bare, _NEAR, _FAR) * np.minimum(changes.flaws / _RIM_VALUE, 1)
         # The first run has faded out toward what was missing, even where the map had not.
         seam = _fall_off(raised & is_flaw, 2 * _FAR, 3 * _FAR) * np.clip(depth_in(shown) / _THIN - 1, 0, 1)
-        may_rise = resize_map(np.max([may_rise, seam, _fall_off(raised & ~is_bare, _NEAR, _FAR)], 0), *alpha.shape)
+        may_rise = np.maximum(may_rise, seam)
+        may_rise = resize_map(np.maximum(may_rise, _fall_off(raised & ~is_bare, _NEAR, _FAR)), *alpha.shape)
         may_fall = resize_map(_fall_off(lowered, _NEAR, _FAR), *alpha.shape)
         return np.asarray(np.rint(alpha + np.where(change > 0, may_rise, may_fall) * change), np.uint8)
 
