@@ -93,7 +93,8 @@ def _main_network() -> Inputs:
 def _detail() -> Inputs:
     cues = np.where(_mask(48, 48)[..., None], (200, 200, 30, 30), (30, 30, 200, 200)).astype(np.uint8)
     close_up = {"image": _image(96, 96)[None], "rough": _probability(96, 96)[None], "cues": cues[None]}
-    close_up["keys"] = np.tile(2 * _probability(48, 48) - 1, (1, 7, 1, 1))
+    signed, weight = 2 * _probability(48, 48) - 1, np.full((48, 48), 0.5, np.float32)  # weights are never negative
+    close_up["keys"] = np.stack([signed, weight, weight, signed, weight, weight, signed])[None]
     return close_up | {"last": _probability(48, 48)[None] - 0.5, "share": np.array([0.3], np.float32)}
 
 
