@@ -1,203 +1,164 @@
-"""Samples for the edge network: tiles on the outlines of scenes. They are cut out and varied on the device."""
+"""Training samples for the edge network: tiles on the outline of a scene's rough map."""
 
-from collections.abc import Callable
 from typing import NamedTuple
 
 import cv2
 import numpy as np
-import torch
-import torch.nn.functional as F
-from torch import Tensor
 
 from isomer.datasets.synthetic.scene import Image
-from isomer.media.images.yuv import LUMA
-from isomer.runtime.networks.edges import TILE, TRUST_LEVELS
+from isomer.flow.warp import warp_backward
+from isomer.masks import probability_from_uint8
+from isomer.runtime.networks.edges import TILE, compute_trust
 from isomer.runtime.networks.hair import UNKNOWN_HAIR
-from recipes.edges.scenes import SIDE, SceneMaker
-from recipes.sample_pool import SamplePool, Samples
+from recipes.edges.hair import Values
+from recipes.noise import smooth_noise
 
-_PLACES = 24  # on the outline of a scene, around which its tiles lie
-_POINTS = 200  # of an outline for which a scene is drawn once more, up to three times; with hair twice as often
-_MINING = 8  # times as often a place is drawn at most, if it had stray alpha
-_REAL = 0.85  # fraction of the samples that take their scene's map, if it has one; the others have simulated errors
-_DOUBTED = 0.2  # fraction whose map is unsure of a large region, on either side of the outline
+
+class MapErrors(NamedTuple):
+    """How the maps of samples are wrong.
+
+    Attributes:
+        real: Fraction of the samples that take their scene's map, if it has one. The others have simulated errors.
+        reach: Largest usual distance in cells between a simulated outline and the true one.
+        spotted: Fraction of the simulated maps with a hole or a speck.
+        keeps_sides: Whether a map that is unsure of a region still has it on the right side of 0.5.
+    """
+
+    real: float
+    reach: float
+    spotted: float
+    keeps_sides: bool
+
+
+STREAM_ERRORS = MapErrors(0.9, 5, 0.15, keeps_sides=False)
+TRACKER_ERRORS = MapErrors(0.95, 3, 0.02, keeps_sides=True)
+"""The tracker knows the object better than a tile can, and parts would come and go if tiles overruled it."""
+
+_LASTING = 0.7  # fraction of the simulated errors that the frame before has too
+_DOUBTED = 0.2  # fraction of the samples whose map is unsure of a large region, on either side of the outline
 _PRINTED = 0.3  # fraction with spots on the object, so that another color alone is no evidence of a hole
 _UNTOLD, _MISSED, _MISTAKEN = 0.08, 0.02, 0.12  # fractions whose map of hair is unknown, lacks hair, or has too much
-_OFF_CENTER = 14  # standard deviation of the distance from the outline to the center of a sample, in its pixels
+_OFF_CENTER = 10  # standard deviation of the distance from the outline to the center of a sample, in its pixels
 
 
-class Tiles(NamedTuple):
-    """Some samples of one frame each. All planes are [B, channels, n, n] in [0, 1]."""
-
-    colors: Tensor  # RGB; this and the next four have twice the size of a tile
-    alpha: Tensor
-    ropes: Tensor
-    hair: Tensor
-    known: Tensor  # how well alpha is known
-    rough: Tensor  # the map; this and the next have the size of a tile
-    found_hair: Tensor  # the map of hair
-
-
-def draw_scenes(maker: SceneMaker, rng: np.random.Generator) -> Samples:
-    """Return some scenes for a pool, each with places (y, x) on its outline, and with how often it is to be drawn."""
-    scenes = maker(rng)
-    points = _find_outline(scenes[0])
-    turns = min(-(-len(points) // _POINTS), 3) * (1 + _has_strands(scenes[0]))
-    points = points if len(points) else np.zeros((1, 2), np.int64)
-    return {
-        "scenes": np.stack(scenes),
-        "places": rng.choice(points, (len(scenes), _PLACES)),
-        "turns": np.full((len(scenes), _PLACES), turns, np.float32),
-        "mined": np.zeros((len(scenes), _PLACES), np.float32),
-    }
-
-
-def _find_outline(scene: Image) -> np.ndarray:
-    """Return some points (y, x) of a scene, [n, 2]: on its true outline, and in its soft pixels."""
+def find_outline(scene: Image) -> Image:
+    """Return some points (y, x) of a scene, divided by 2, uint8 [n, 2]: on its true outline, and in its soft pixels."""
     alpha = scene[::2, ::2, 3]
     mask = (alpha > 127).view(np.uint8)
     is_soft = cv2.blur(((alpha > 12) & (alpha < 243)).astype(np.float32), (7, 7)) > 0.6
     points = np.argwhere(mask > cv2.erode(mask, np.ones((3, 3), np.uint8)))[::4], np.argwhere(is_soft)[::10]
-    return 2 * np.concatenate(points)
+    return np.concatenate(points).astype(np.uint8)
 
 
-def _has_strands(scene: Image) -> bool:
+def has_strands(scene: Image) -> bool:
     """Return whether a scene has much hair whose alpha is known."""
     alpha, hair, known = scene[::4, ::4, 3], scene[::4, ::4, 7], scene[::4, ::4, 8]
     return bool(np.mean((alpha > 12) & (alpha < 243) & (hair > 127) & (known > 127)) > 0.02)
 
 
-class TileSampler:
-    """Draws batches from a pool of `draw_scenes`, without waiting for its device."""
+def draw_sample(
+    rng: np.random.Generator, scene: Image, outline: Image, kind: MapErrors = STREAM_ERRORS
+) -> tuple[Image, Image, Image, Image, Image]:
+    """Return a sample, all in uint8.
 
-    def __init__(self, pool: SamplePool, batch: int) -> None:
-        self._pool, self._batch = pool, batch
-        self._chosen = torch.zeros(batch, dtype=torch.long, device=pool.device)
-
-    def __call__(self) -> tuple[Tiles, Tiles]:
-        """Return a batch, and the same places in the frames before. Both get the same variations."""
-        planes = self._cut_out()  # [2, B, 9, n, n]; the random numbers have no first axis
-        colors, alpha, mapped, ropes, lines, hair, known = torch.split(planes, [3, 1, 1, 1, 1, 1, 1], 2)
-        colors = self._recolor(self._add_prints(colors, alpha))
-        rough = self._draw_map(*(_halve(values) for values in (alpha, mapped, ropes, lines)))
-        found_hair = self._draw_hair(_halve(hair))
-        now, before = (
-            Tiles(*frame) for frame in zip(colors, alpha, ropes, hair, known, rough, found_hair, strict=True)
-        )
-        return now, before
-
-    def mine(self, weights: Tensor) -> None:
-        """Draw the places of the last batch more often, by weights [B] from 0 to 1."""
-        self._pool.tensors["mined"].view(-1).scatter_(0, self._chosen, weights)
-
-    def _cut_out(self) -> Tensor:
-        scenes, places, turns, mined = (self._pool.tensors[name] for name in ("scenes", "places", "turns", "mined"))
-        sums = (turns * (1 + _MINING * mined)).flatten().double().cumsum(0)
-        self._chosen = torch.searchsorted(sums, self._uniform(0, 1).flatten().double() * sums[-1]).clamp(
-            max=len(sums) - 1
-        )
-        centers = places.view(-1, 2)[self._chosen] + self._normal(_OFF_CENTER, 2).flatten(1)
-        corners = (centers - TILE).clamp(0, SIDE - 2 * TILE).long()
-        steps = torch.arange(2 * TILE, device=scenes.device)
-        down, right = (
-            torch.where(self._chance(0.5)[:, 0], ramp.flip(0, 1), ramp) for ramp in (steps[:, None], steps[None])
-        )
-        is_turned = self._chance(0.5)[:, 0]
-        rows = corners[:, 0, None, None] + torch.where(is_turned, right, down)
-        columns = corners[:, 1, None, None] + torch.where(is_turned, down, right)
-        parts = scenes[(self._chosen // _PLACES)[:, None, None], rows, columns]
-        return torch.unflatten(parts, 3, (2, -1)).permute(3, 0, 4, 1, 2).contiguous() / 255
-
-    def _add_prints(self, colors: Tensor, alpha: Tensor) -> Tensor:
-        """Return colors with spots where the object is opaque, in about the color of some place of the tile."""
-        spots = (self._uniform(2, 10) * (self._noise(5, 16, 2 * TILE) - self._uniform(0.3, 1.2))).clamp(0, 1)
-        inside = (8 * _each(F.avg_pool2d, alpha, 7, 1, 3) - 7).clamp(0, 1) ** 2
-        color = colors[0, :, :, 8:9, 8:9] * self._normal(0.3, 3).exp()
-        around = _each(F.interpolate, _each(F.avg_pool2d, colors, 8), None, 8, "bilinear")
-        return (colors + spots * inside * self._chance(_PRINTED) * (color - around)).clamp(0, 1)
-
-    def _recolor(self, colors: Tensor) -> Tensor:
-        colors = torch.where(self._chance(0.1), colors.roll(1, 2), colors)
-        colors = torch.where(self._chance(0.06), colors.flip(2), colors)
-        gray = colors.mean(2, keepdim=True)
-        gain = (self._normal(0.2) - 0.1 + self._normal(0.05, 3)).exp()
-        return ((gray + self._normal(0.3).exp() * (colors - gray)) * gain + (4 + self._normal(8)) / 255).clamp(0, 1)
-
-    def _draw_map(self, alpha: Tensor, mapped: Tensor, ropes: Tensor, lines: Tensor) -> Tensor:
-        """Return the scene's map or a simulated one, a little out of place, and with ropes and false lines."""
-        is_real = self._chance(_REAL) & (mapped[0].amax((1, 2, 3), keepdim=True) > 0.5)
-        smooth = _blur(alpha, self._uniform(-0.5, 1.4).exp())
-        level = (self._uniform(0.15, 0.6) + 0.12 * self._noise(3, 6)).clamp(0.1, 0.85)
-        simulated = (self._uniform(7, 14) * (smooth - level)).sigmoid() * (4 * smooth / level).clamp(max=1)
-        rough = self._displace(torch.where(is_real, mapped, simulated), 3 * self._uniform(0, 1) ** 3)
-
-        # The tracker knows the object better than a tile can, so a map that is unsure stays on the right side of 0.5.
-        region = (self._uniform(1, 4) * (self._noise(2, 4) - 0.4)).clamp(0, 1) * self._chance(_DOUBTED)
-        certainty = (self._uniform(-0.3, 0.35) + 0.1 * self._noise(4, 12)).abs()
-        rough = rough + region * (0.5 + certainty * (2 * rough - 1) - rough)
-
-        # A tile cannot tell a leash from a joint of the floor; the tracker can, and is less sure of the joint.
-        for thin, strength in (ropes, self._uniform(0.7, 1.6)), (lines, self._uniform(0, 0.6)):
-            wide = _blur(thin, self._uniform(0.6, 1.6))
-            peak = strength * (1 + 0.25 * self._noise(2, 8)) / (wide.amax((3, 4), keepdim=True) + 0.02)
-            rough = torch.maximum(rough, self._displace((peak * wide).clamp(0, 1), self._uniform(0, 1)))
-        return rough.clamp(0, 1)
-
-    def _draw_hair(self, hair: Tensor) -> Tensor:
-        """Return a map of hair with the mistakes of the tracker's."""
-        found = hair * self._uniform(0.45, 0.9) * ~self._chance(_MISSED) + 0.25 * self._uniform(0, 1) ** 2
-        mistaken = (self._noise(2, 3) + 0.5).clamp(0, 1) * self._uniform(0, 0.9) * self._chance(_MISTAKEN)
-        return torch.where(self._chance(_UNTOLD), UNKNOWN_HAIR / 255, torch.maximum(found, mistaken).clamp(0, 1))
-
-    def _displace(self, values: Tensor, reach: Tensor) -> Tensor:
-        """Return maps as after interpolation along a flow that is wrong by about so many cells."""
-        ramp = ((2 * torch.arange(TILE, device=values.device) + 1) / TILE - 1).expand(TILE, TILE)
-        grid = torch.stack([axis + 2 * reach / TILE * self._noise(2, 4) for axis in (ramp, ramp.T)], -1)[:, 0]
-        moved = F.grid_sample(values[:, :, 0].transpose(0, 1), grid, padding_mode="border", align_corners=False)
-        return moved.transpose(0, 1)[:, :, None]
-
-    def _noise(self, fewest: int, most: int, side: int = TILE) -> Tensor:
-        """Return smooth noise with a variance of about 1, [B, 1, side, side]: a mix of a coarse and a fine one."""
-        coarse, fine = (
-            F.interpolate(torch.randn(self._batch, 1, cells, cells, device=self._pool.device), side, mode="bilinear")
-            for cells in (fewest, most)
-        )
-        angle = self._uniform(0, np.pi / 2)
-        return 1.3 * (angle.cos() * coarse + angle.sin() * fine)
-
-    def _uniform(self, low: float, high: float) -> Tensor:
-        return low + (high - low) * torch.rand(self._batch, 1, 1, 1, device=self._pool.device)
-
-    def _normal(self, deviation: float, channels: int = 1) -> Tensor:
-        return deviation * torch.randn(self._batch, channels, 1, 1, device=self._pool.device)
-
-    def _chance(self, probability: float) -> Tensor:
-        return self._uniform(0, 1) < probability
+    Returns:
+        A tile with RGB, the map and the map of hair; the same place at twice the size, with RGB, alpha, ropes, hair,
+        and how well alpha is known; the tile of the frame before; its true alpha; and the trust in it.
+    """
+    place, errors, other_errors = rng.integers(1 << 30, size=3).tolist()
+    is_real, (now, earlier) = rng.random() < kind.real, np.split(scene, 2, 2)
+    tile, target = _draw_tile(now, outline, place, errors, is_real, kind)
+    before, old = _draw_tile(
+        earlier, outline, place, errors if is_real or rng.random() < _LASTING else other_errors, is_real, kind
+    )
+    grays = (np.asarray(cv2.cvtColor(values[..., :3], cv2.COLOR_RGB2GRAY), np.uint8) for values in (tile, before))
+    old_alpha = np.asarray(cv2.resize(old[..., 3], (TILE, TILE), interpolation=cv2.INTER_AREA), np.uint8)
+    return tile, target, before, old_alpha, compute_trust(*grays)
 
 
-def to_luma(colors: Tensor) -> Tensor:
-    """Return the luma [B, 1, n, n] of RGB [B, 3, n, n]."""
-    red, green, blue = colors.chunk(3, 1)
-    return LUMA[0] * red + LUMA[1] * green + LUMA[2] * blue
+def _draw_tile(
+    scene: Image, outline: Image, place: int, errors: int, is_real: bool, kind: MapErrors
+) -> tuple[Image, Image]:
+    """Return a tile and its target; `place` is the seed of the picture, and `errors` that of the map."""
+    rng = np.random.default_rng(place)
+    center = 2.0 * outline[rng.integers(len(outline))] + rng.normal(0, _OFF_CENTER, 2)
+    top, left = np.clip(center - TILE, 0, len(scene) - 2 * TILE).astype(int)
+    crop = np.rot90(scene[top : top + 2 * TILE, left : left + 2 * TILE], int(rng.integers(4)))[:: rng.choice((-1, 1))]
+    large, streamed = np.ascontiguousarray(crop[..., :4]), np.ascontiguousarray(crop[..., 4])
+    if rng.random() < _PRINTED:
+        large[..., :3] = _add_print(rng, large, scene[tuple(rng.integers(len(scene), size=2))][:3])
+    large = np.asarray(cv2.transform(large, _draw_recoloring(rng)), np.uint8)
+    tile = np.asarray(cv2.resize(large, (TILE, TILE), interpolation=cv2.INTER_AREA), np.uint8)
+    thin = cv2.resize(np.ascontiguousarray(crop[..., 5:8]), (TILE, TILE), interpolation=cv2.INTER_AREA)
+    thin = thin / np.float32(255)  # ropes, the lines behind, and hair
+    hair, rng = _simulate_hair(rng, thin[..., 2]), np.random.default_rng(errors)
+    if is_real and streamed.max() > 127:
+        rough = _displace(rng, cv2.resize(streamed, (TILE, TILE)) / np.float32(255), 3 * rng.random() ** 2)
+    else:
+        rough = _simulate_map(rng, probability_from_uint8(tile[..., 3]), kind)
+    if rng.random() < _DOUBTED:
+        region = np.clip(rng.uniform(1, 4) * (smooth_noise(rng, TILE, 2, 5) - 0.4), 0, 1)
+        level = rng.uniform(0.2, 0.85) + 0.1 * smooth_noise(rng, TILE, 4, 12)
+        rough = rough + region * ((0.5 + np.abs(level - 0.5) * (2 * rough - 1) if kind.keeps_sides else level) - rough)
+    # A tile cannot tell a leash from a joint of the floor; the stream can, and is less sure of the joint.
+    for lines, strength in (thin[..., 0], rng.uniform(0.7, 1.6)), (thin[..., 1], rng.uniform(0, 0.6)):
+        if lines.any():
+            rough = np.maximum(rough, _simulate_lines(rng, lines, strength))
+    tile[..., 3] = np.clip(255 * rough + 0.5, 0, 255)
+    return np.dstack([tile, hair]), np.dstack([large, crop[..., 5], crop[..., 7:]])
 
 
-def compute_trust(now: Tiles, before: Tiles) -> Tensor:
-    """Return `isomer.runtime.networks.edges.compute_trust` of tiles, in [0, 1]."""
-    difference = F.avg_pool2d(to_luma(now.colors - before.colors), 2).abs()
-    return (-((255 / TRUST_LEVELS * F.avg_pool2d(difference, 3, 1, 1, count_include_pad=False)) ** 2)).exp()
+def _simulate_hair(rng: np.random.Generator, hair: Values) -> Image:
+    """Return a map of hair times 255 with the mistakes of the tracker's."""
+    if rng.random() < _UNTOLD:
+        return np.full(hair.shape, UNKNOWN_HAIR, np.uint8)
+    found = hair * rng.uniform(0.45, 0.9) * (rng.random() >= _MISSED) + 0.25 * rng.random() ** 2
+    mistaken = (smooth_noise(rng, TILE, 2, 4) + 0.5).clip(0, 1) * rng.uniform(0, 0.9) * (rng.random() < _MISTAKEN)
+    return np.asarray(255 * np.maximum(found, mistaken).clip(0, 1), np.uint8)
 
 
-def _each(function: Callable[..., Tensor], planes: Tensor, *arguments: object) -> Tensor:
-    """Apply a function of batches of images to those of both frames."""
-    return torch.unflatten(function(planes.flatten(0, 1), *arguments), 0, (2, -1))
+def _add_print(rng: np.random.Generator, layer: Image, color: Image) -> Image:
+    """Return the RGB of an RGBA image with spots of about that color where it is opaque."""
+    spots = np.clip(rng.uniform(2, 10) * (smooth_noise(rng, len(layer), 4, 20) - rng.uniform(0.3, 1.2)), 0, 1)
+    spots = spots * cv2.blur(cv2.erode((layer[..., 3] > 250).astype(np.float32), np.ones((7, 7))), (5, 5))
+    change = color * np.exp(rng.normal(0, 0.3, 3)) - cv2.blur(layer[..., :3], (9, 9))
+    return np.asarray((layer[..., :3] + spots[..., None] * change).clip(0, 255), np.uint8)
 
 
-def _halve(planes: Tensor) -> Tensor:
-    return _each(F.avg_pool2d, planes, 2)
+def _draw_recoloring(rng: np.random.Generator) -> Values:
+    """Return a matrix [4, 5] that changes the colors of RGBA."""
+    saturation, gain = np.exp(rng.normal(0, 0.3)), np.exp(rng.normal(-0.1, 0.2) + rng.normal(0, 0.05, (3, 1)))
+    matrix = np.eye(4, 5, dtype=np.float32)
+    matrix[:3, :3] = gain * (saturation * np.eye(3) + (1 - saturation) / 3)
+    matrix[:3, 4] = rng.normal(4, 8)
+    if rng.random() < 0.15:
+        matrix[:3] = matrix[rng.permutation(3)]
+    return matrix
 
 
-def _blur(planes: Tensor, sigma: Tensor) -> Tensor:
-    """Return tiles with a Gaussian blur that is each one's own."""
-    cells = torch.arange(TILE, device=planes.device)
-    weights = (-0.5 * ((cells[:, None] - cells) / sigma) ** 2).softmax(-1)
-    return weights @ planes @ weights.mT
+def _simulate_map(rng: np.random.Generator, alpha: Values, kind: MapErrors) -> Values:
+    """Return a map that lacks detail, is out of place, bulges or caves in, and may have a hole or a speck."""
+    smooth = cv2.GaussianBlur(alpha, (0, 0), np.exp(rng.uniform(-0.7, 1.4)))
+    mask = (smooth > rng.uniform(0.12, 0.6)).view(np.uint8)
+    inside, outside = (cv2.distanceTransform(side, cv2.DIST_L2, 3).clip(0, TILE) for side in (mask, 1 - mask))
+    error = kind.reach * rng.random() ** 2
+    depth = inside - outside + error * (smooth_noise(rng, TILE, 2, 6) + rng.normal(0.2, 0.5))
+    if rng.random() < kind.spotted:
+        spot, sign = np.zeros((TILE, TILE), np.uint8), rng.choice((-1, -1, 1))
+        cv2.ellipse(spot, (rng.uniform(12, 52, 2).tolist(), rng.uniform(3, 20, 2).tolist(), rng.uniform(0, 180)), 1, -1)
+        depth = np.where(spot, sign * rng.uniform(0.3, 3), depth)
+    softness = np.exp(rng.uniform(-1, 0.5) + 0.4 * smooth_noise(rng, TILE, 2, 5)) * (1 + error / 4)
+    rough = cv2.GaussianBlur(np.asarray(0.5 + 0.5 * np.tanh(depth / (2 * softness)), np.float32), (0, 0), 0.8)
+    return _displace(rng, np.asarray(rough, np.float32), error / 2)
+
+
+def _simulate_lines(rng: np.random.Generator, lines: Values, strength: float) -> Values:
+    """Return a map that has lines too wide, and faint in places."""
+    wide = cv2.GaussianBlur(lines, (0, 0), rng.uniform(0.6, 1.6))
+    peak = strength * (1 + 0.25 * smooth_noise(rng, TILE, 2, 8))
+    return _displace(rng, np.asarray((peak * wide / (wide.max() + 0.02)).clip(0, 1), np.float32), rng.random())
+
+
+def _displace(rng: np.random.Generator, rough: Values, reach: float) -> Values:
+    """Return a map as after interpolation along a wrong flow."""
+    return warp_backward(rough, np.float32(reach) * np.dstack([smooth_noise(rng, TILE, 2, 5) for _ in range(2)]))

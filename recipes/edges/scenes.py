@@ -1,4 +1,4 @@
-"""Composites with exact alpha, and the probability maps that SAM 2 and the flow give for them."""
+"""Composites with exact alpha, and the probability maps that the stream or the tracker gives for them."""
 
 from collections.abc import Sequence
 
@@ -10,11 +10,10 @@ from isomer.datasets.synthetic.scene import Image
 from isomer.edges.edge_memory import estimate_flow
 from isomer.flow import Flow
 from isomer.flow.warp import pixel_grid, warp_backward
-from isomer.masks import Mask, Probability, iou, probability_to_uint8
+from isomer.masks import iou, probability_to_uint8
 from isomer.media.images.decoded import as_decoded
 from isomer.training.augmentation import compress_jpeg
 from recipes.edges.hair import Values, add_hair
-from recipes.edges.patterns import draw_pattern
 from recipes.edges.photographs import LabelledPhoto
 from recipes.edges.ropes import draw_ropes
 from recipes.edges.rough_maps import MapScene
@@ -23,17 +22,13 @@ from recipes.noise import smooth_noise
 SIDE = 384
 """Side of a scene in pixels."""
 
-_TAKES = 3  # scenes of one composed object. They have other backgrounds and share its maps, which take most of the time
-_PHOTOGRAPHED = 0.5  # fraction of the objects that are photographs as they are, with their light and shadows
+_PHOTOGRAPHED = 0.35  # fraction of the scenes that are photographs as they are, with their light and shadows
 _CUT_OUT = 0.45  # fraction of the others whose object is from a photograph; the rest are drawn
 _LEAFY = 0.17  # fraction of the drawn ones with sharp gaps, so that not all that is busy counts as hair
 _HAIRY = 0.75  # fraction of the other drawn ones with hair
 _ROPED = 0.2  # fraction with ropes on the object; as many have lines behind it, such as the joints of a floor
 _SHADED = 0.3  # fraction in which the object casts a shadow
 _CAMOUFLAGED = 0.15  # fraction in which a part of the object has the background's color, as a wheel on asphalt
-_BUSY = 0.3  # fraction before sharp lines and strong colors, half of them drawn and half from photographs
-_BUSY_CHOICES = 5  # parts of photographs, of which such a scene takes the one with the strongest lines
-_PATTERNED = 0.06  # fraction of the surfaces with a drawn pattern, so that not all patterns count as background
 _CLUTTERED = 0.3  # fraction with drawn things behind the object, so that a drawn outline does not give it away
 _PLAIN = 0.25  # fraction before a nearly plain wall or sky, where single hairs show
 _SCREENED = 0.06  # fraction before a green or blue screen
@@ -42,6 +37,7 @@ _DARK = 0.15  # fraction that is underexposed
 _SMALL = 0.4  # fraction that is recorded at the size of the tiles, as videos with few pixels are read
 _LABEL_ERROR, _STRAND = 2.5, 12  # pixels of a photograph by which its mask may be wrong, and by which it may miss hair
 _ON_OUTLINE = 0.15  # weight of a photograph's mask within that error
+_MAPPED = 0.5  # fraction that gets real maps, which take most of the time
 _MIN_IOU = 0.7  # of the map's mask with the true one; below it the map shows another object
 
 
@@ -51,57 +47,56 @@ class SceneMaker:
     def __init__(self, objects: Sequence[LabelledPhoto], textures: Sequence[Image], map_scene: MapScene) -> None:
         self._objects, self._textures, self._map_scene = objects, textures, map_scene
 
-    def __call__(self, rng: np.random.Generator) -> list[Image]:
-        """Return some scenes of one object, each uint8 [SIDE, SIDE, 18].
+    def __call__(self, rng: np.random.Generator) -> Image:
+        """Return a scene, uint8 [SIDE, SIDE, 18].
 
-        A scene has RGB, alpha, the map or 0, ropes, the lines behind, hair, and how well alpha is known; then the same
-        of the frame before, carried along the estimated flow.
+        It has RGB, alpha, the map or 0, ropes, the lines behind, hair, and how well alpha is known; then the same of
+        the frame before, carried along the estimated flow.
         """
-        flow = _draw_flow(rng)
-        if rng.random() < _PHOTOGRAPHED:
+        if is_photographed := rng.random() < _PHOTOGRAPHED:
             colors, alpha, hair = self._photograph(rng, zoom := rng.uniform(0.9, 1.7))
-            front, known = colors * alpha[..., None], _weigh_label(alpha, hair, zoom)
-            backgrounds, flows = [colors], [flow]
+            front, background, known = colors * alpha[..., None], colors, _weigh_label(alpha, hair, zoom)
         else:
             (front, alpha, hair), known = self._draw_object(rng), np.ones((SIDE, SIDE), np.float32)
-            backgrounds = [self._draw_behind(rng, front, alpha) for _ in range(_TAKES)]
-            flows = [_draw_flow(rng) * np.float32(rng.random() >= _STILL) for _ in range(_TAKES)]
-            if rng.random() < _CAMOUFLAGED * _TAKES / 2:
-                front = _camouflage(rng, front, alpha, backgrounds[rng.integers(_TAKES)])
-        line_color, lines = draw_ropes(rng, (alpha if rng.random() < 0.6 else 1 - alpha) * (rng.random() < _ROPED))
+            background = self._draw_background(rng, front.sum((0, 1)) / (alpha.sum() + 1))
+            if rng.random() < _SHADED:
+                shadow = _blur(np.roll(alpha, rng.integers(-40, 41, 2).tolist(), (0, 1)), rng.uniform(2, 16))
+                background = background * (1 - rng.uniform(0.2, 0.8) * shadow[..., None])
+            if rng.random() < _CAMOUFLAGED:
+                part = np.clip(20 * (smooth_noise(rng, SIDE, 3, 8) - 0.5), 0, 1)[..., None]
+                like = (
+                    _blur(background, 20)
+                    * np.exp(rng.normal(-0.1, 0.3) + 0.1 * smooth_noise(rng, SIDE, 6, 60))[..., None]
+                )
+                front = np.asarray(front + part * (like * alpha[..., None] - front), np.float32)
+        color, lines = draw_ropes(rng, (alpha if rng.random() < 0.6 else 1 - alpha) * (rng.random() < _ROPED))
         lines = _blur(lines, rng.uniform(0.3, 1)) * (1 - alpha)
+        background = background + rng.uniform(0.3, 1) * lines[..., None] * (color - background)
         color, ropes = draw_ropes(rng, alpha * (rng.random() < _ROPED))
         ropes = _blur(ropes, rng.uniform(0.3, 1)) * (1 - alpha)
         front, alpha = front + ropes[..., None] * color, alpha + ropes
+        flow = _draw_flow(rng)
+        behind = flow if is_photographed else _draw_flow(rng) * np.float32(rng.random() >= _STILL)
         hair = _blur(cv2.dilate(hair, np.ones((41, 41), np.uint8)), 8)  # as coarse as the tracker finds it
-        layers = np.dstack([front, alpha, ropes, lines, hair, known]).astype(np.float32)
-        moved = [warp_backward(layers, -flow), layers, warp_backward(layers, flow)]
+        return self._film(rng, np.dstack([front, alpha, ropes, lines, hair, known]), flow, background, behind)
 
-        scenes, maps = [], None
-        for background, behind in zip(backgrounds, flows, strict=True):
-            background = background + rng.uniform(0.3, 1) * lines[..., None] * (line_color - background)
-            images, truths = _film(rng, moved[:2] if maps else moved, background.astype(np.float32), behind)
-            maps = maps or self._map(rng, images, [truth[..., 0] >= 0.5 for truth in truths])
-            scenes.append(_join(images, truths, maps))
-        return scenes
-
-    def _map(self, rng: np.random.Generator, images: Sequence[Image], masks: Sequence[Mask]) -> Sequence[Probability]:
-        """Return the maps of the first two frames; they are 0 if they show another object."""
-        if all(mask.mean() > 0.01 for mask in masks):
-            maps = self._map_scene(rng, images, masks)
-            if iou(maps[1] >= 0.5, masks[1]) >= _MIN_IOU:
-                return maps
-        return [np.zeros((SIDE, SIDE), np.float32)] * 2
-
-    def _draw_behind(self, rng: np.random.Generator, front: Values, alpha: Values) -> Values:
-        """Return the background of an object, given its colors times its alpha."""
-        is_rim = (alpha > 0.8) & (cv2.blur(alpha, (25, 25)) < 0.9)
-        rim_colors = front[is_rim] / alpha[is_rim, None] if is_rim.any() else front[0]
-        background = self._draw_background(rng, rim_colors)
-        if rng.random() < _SHADED:
-            shadow = _blur(np.roll(alpha, rng.integers(-40, 41, 2).tolist(), (0, 1)), rng.uniform(2, 16))
-            background = background * (1 - rng.uniform(0.2, 0.8) * shadow[..., None])
-        return background
+    def _film(self, rng: np.random.Generator, layers: Values, flow: Flow, background: Values, behind: Flow) -> Image:
+        """Return a scene as the middle one of three frames, in which the object and its background move."""
+        camera, is_small, images, truths = rng.integers(1 << 30), rng.random() < _SMALL, [], []
+        for time in -1, 0, 1:
+            moved = warp_backward(layers.astype(np.float32), time * flow)
+            light = moved[..., :3] + (1 - moved[..., 3:4]) * warp_backward(background.astype(np.float32), time * behind)
+            images.append(_record(np.random.default_rng(camera), rng, light, is_small))
+            truths.append(_blur(moved[..., 3:], 0.6) if is_small else moved[..., 3:])
+        mask = truths[1][..., 0] >= 0.5
+        maps = self._map_scene(rng, images, mask) if rng.random() < _MAPPED and mask.any() else [0 * layers[..., 0]] * 2
+        is_found = iou(maps[1] >= 0.5, mask) >= _MIN_IOU
+        before, now = (
+            np.dstack([images[n], probability_to_uint8(np.insert(truths[n], 1, maps[n] * is_found, 2))]) for n in (0, 1)
+        )
+        grays = (as_decoded(images[n]).gray((SIDE // 2, SIDE // 2)) for n in (1, 0))  # at the size of the tiles
+        estimated = np.asarray(2 * cv2.resize(estimate_flow(*grays), (SIDE, SIDE)), np.float32)
+        return np.dstack([now, warp_backward(before, estimated)])
 
     def _draw_object(self, rng: np.random.Generator) -> tuple[Values, Values, Values]:
         """Return the colors of an object times its alpha, the alpha, and where it has hair."""
@@ -130,12 +125,10 @@ class SceneMaker:
         layer = _blur(layer, np.exp(rng.uniform(-1.2, 1.0 if rng.random() < 0.3 else 0)))
         return layer[..., :3], np.ascontiguousarray(layer[..., 3].clip(0, 1)), hair
 
-    def _draw_background(self, rng: np.random.Generator, object_colors: Values) -> Values:
+    def _draw_background(self, rng: np.random.Generator, object_color: Values) -> Values:
         if rng.random() < _SCREENED:
             color = np.array((40, 190, 60) if rng.random() < 0.7 else (30, 70, 200)) + rng.uniform(-35, 50, 3)
             return np.asarray(color * np.exp(0.05 * smooth_noise(rng, SIDE, 2, 5))[..., None], np.float32)
-        if rng.random() < _BUSY:
-            return _blur(self._draw_busy_background(rng, object_colors), np.exp(rng.uniform(-1.2, 0.3)))
         background = self._crop_texture(rng) if rng.random() < 0.7 else self._draw_surface(rng)
         if rng.random() < 0.4:
             part = np.clip(20 * (smooth_noise(rng, SIDE, 2, 6) + 0.1 * smooth_noise(rng, SIDE, 20, 90)), 0, 1)
@@ -146,22 +139,13 @@ class SceneMaker:
         if rng.random() < _PLAIN:
             background = background + rng.uniform(0.7, 1) * (_blur(background, 25) - background)
         if rng.random() < 0.25:  # dark hair before dark trees
-            gain = (object_colors.mean(0) + 10) / (background.mean((0, 1)) + 10)
+            gain = (object_color + 10) / (background.mean((0, 1)) + 10)
             background = background * gain ** np.float32(rng.uniform(0.4, 1))
         return _blur(background, np.exp(rng.uniform(-1.2, 1.5 if rng.random() < 0.4 else 0)))
-
-    def _draw_busy_background(self, rng: np.random.Generator, object_colors: Values) -> Values:
-        """Return a pattern with lines in the object's colors, or a photograph of shelves, signs or the like."""
-        if rng.random() < 0.55:
-            return draw_pattern(rng, self._crop_texture(rng), object_colors)
-        texture = max((self._crop_texture(rng) for _ in range(_BUSY_CHOICES)), key=_measure_lines)
-        return np.asarray((texture + rng.uniform(0, 0.5) * (texture - texture.mean())).clip(0, 255), np.float32)
 
     def _draw_surface(self, rng: np.random.Generator) -> Values:
         """Return a photograph, or cloth or skin: one color with the folds of a photograph."""
         texture = self._crop_texture(rng)
-        if rng.random() < _PATTERNED:
-            return draw_pattern(rng, texture, texture[SIDE // 2])
         if rng.random() < 0.35:
             return texture
         color = texture[rng.integers(SIDE), rng.integers(SIDE)] if rng.random() < 0.7 else rng.uniform(0, 255, 3)
@@ -191,39 +175,6 @@ class SceneMaker:
         )
         alpha = np.clip(1.6 * (_blur(mask / 255, zoom) - 0.5) + 0.5, 0, 1)
         return colors, np.asarray(alpha, np.float32), _blur(hair / 255, 2)
-
-
-def _film(
-    rng: np.random.Generator, moved: Sequence[Values], background: Values, flow: Flow
-) -> tuple[list[Image], list[Values]]:
-    """Return the images of an object's layers from time -1 on, before a moving background, and their other planes."""
-    camera, is_small, images, truths = rng.integers(1 << 30), rng.random() < _SMALL, [], []
-    for time, layers in enumerate(moved, -1):
-        light = layers[..., :3] + (1 - layers[..., 3:4]) * warp_backward(background, time * flow)
-        images.append(_record(np.random.default_rng(camera), rng, light, is_small))
-        truths.append(_blur(layers[..., 3:], 0.6) if is_small else layers[..., 3:])
-    return images, truths
-
-
-def _join(images: Sequence[Image], truths: Sequence[Values], maps: Sequence[Probability]) -> Image:
-    """Return the scene of the second frame."""
-    before, now = (np.dstack([images[n], probability_to_uint8(np.insert(truths[n], 1, maps[n], 2))]) for n in (0, 1))
-    grays = (as_decoded(images[n]).gray((SIDE // 2, SIDE // 2)) for n in (1, 0))  # at the size of the tiles
-    estimated = np.asarray(2 * cv2.resize(estimate_flow(*grays), (SIDE, SIDE)), np.float32)
-    return np.dstack([now, warp_backward(before, estimated)])
-
-
-def _camouflage(rng: np.random.Generator, front: Values, alpha: Values, background: Values) -> Values:
-    """Return the colors of an object times its alpha, with parts in about the colors of a background."""
-    part = np.clip(20 * (smooth_noise(rng, SIDE, 3, 8) - 0.5), 0, 1)[..., None]
-    gain = np.exp(rng.normal(-0.1, 0.3) + 0.1 * smooth_noise(rng, SIDE, 6, 60))
-    return np.asarray(front + part * (_blur(background, 20) * (gain * alpha)[..., None] - front), np.float32)
-
-
-def _measure_lines(texture: Values) -> float:
-    """Return the strength of the lines in RGB. They are measured at a quarter of its size, where grain has none."""
-    small = cv2.resize(texture.clip(0, 255), None, fx=0.25, fy=0.25, interpolation=cv2.INTER_AREA)
-    return float(cv2.norm(cv2.morphologyEx(small, cv2.MORPH_GRADIENT, np.ones((2, 2), np.uint8))))
 
 
 def _weigh_label(alpha: Values, hair: Values, zoom: float) -> Values:

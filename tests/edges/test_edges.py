@@ -19,7 +19,7 @@ from isomer.masks import probability_to_uint8
 from isomer.media import Frame, SegmentedFrame
 from isomer.media.images.decoded import RGBImage
 from isomer.runtime.networks.edges import TILE
-from recipes.edges import loss
+from recipes.edges import train
 
 EACH_KIND = pytest.mark.parametrize("edges", ["refined", "matte"])
 
@@ -238,8 +238,7 @@ def test_pixels_are_computed_as_in_the_training() -> None:
     rng = np.random.default_rng(0)
     image = np.dstack([rng.integers(0, 256, (2 * TILE, 2 * TILE), np.uint8)] * 3)
     outputs = np.float32([rng.uniform(0.2, 0.8, (TILE, TILE)), rng.uniform(-0.1, 0.1, (TILE, TILE))])
-    colors = torch.from_numpy(image).permute(2, 0, 1)[None] / 255
-    expected = loss.enlarge(torch.from_numpy(outputs)[None], colors)[0, 0].clamp(0, 1)
+    expected = train.enlarge(torch.from_numpy(outputs)[None], torch.from_numpy(image)[None])[0, 0].clamp(0, 1)
     actual = enlarge(Grid(2, *outputs, np.zeros((1, 1), np.uint8), RGBImage(image).luma((TILE, TILE))), RGBImage(image))
     np.testing.assert_allclose(actual / 255, expected, atol=0.035)  # a haze of 0.03 is removed
 

@@ -36,6 +36,8 @@ _CONSTANTS = {
     "dinov2_blocks": "isomer.model.encoders.dinov2.BLOCKS",
     "first_pool_frames": "isomer.training.pool._FIRST_FRAMES",
     "max_pool_frames": "isomer.training.pool._MAX_FRAMES",
+    "first_edge_scenes": "recipes.edges.train._FIRST_SCENES",
+    "edge_steps_between_saves": "recipes.edges.train._SAVE_EVERY",
     "sheet_frames": "sheets._SHEET_FRAMES",
     "sheet_tile_size": "sheets._TILE",
 }

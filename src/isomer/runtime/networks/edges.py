@@ -17,11 +17,8 @@ _RAMP = np.minimum((np.minimum(np.arange(TILE), np.arange(TILE)[::-1]) + 0.5) / 
 TILE_WEIGHTS = np.outer(_RAMP, _RAMP).astype(np.float32)
 """Weight of each pixel of a tile: it fades toward the border, where the network lacks context."""
 
-TRUST_LEVELS = 16
-"""Difference in gray levels at which the trust in the last alpha is exp(-1)."""
-
 # By the difference in gray levels. It is like the confidence of `flow.correspondence`, but fixed with the weights.
-_TRUST = (255 * np.exp(-np.square(np.arange(256) / TRUST_LEVELS))).astype(np.uint8)
+_TRUST = (255 * np.exp(-np.square(np.arange(256) / 16))).astype(np.uint8)
 
 
 def compute_trust(gray: NDArray[np.uint8], carried: NDArray[np.uint8]) -> NDArray[np.uint8]:
