@@ -160,8 +160,9 @@ def test_fast_runs_the_detector_less(color_network):
 
 
 def segment_boxes(boxes, length, **options):
+    """The stand-in is unsure of a mask with several colors, so the real detail network would decide."""
     frames, truths = zip(*render_boxes(boxes, length), strict=True)
-    return list(Segmenter(edges="map", **options)([frame.image for frame in frames])), truths
+    return list(Segmenter(edges="map", detail=0, **options)([frame.image for frame in frames])), truths
 
 
 @pytest.mark.heavy
@@ -191,8 +192,7 @@ def test_a_blank_frame_does_not_end_a_named_thing(color_network):
 
 def test_best_needs_no_detector(color_network):
     lose_detector()
-    # The stand-in is unsure of a mask with several colors, so the real detail network would decide.
-    assert run("segment clip --quality best --detail 0 --format masks -o out") == 0
+    assert run("segment clip --quality best --detail 0 --format masks -o out") == 0  # see `segment_boxes`
     assert worst("out", PERSON, DOG, CHAIR, BYSTANDER) > 0.9
 
 
