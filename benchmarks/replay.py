@@ -43,7 +43,7 @@ from isomer.tracking.held_things import find_held_things
 from isomer.tracking.references import Finder
 from isomer.tracking.rules import Rules
 from isomer.tracking.tracks import run_in_turn
-from isomer.tracking.votes import VoteReader
+from isomer.tracking.votes import read_vote
 
 type Arrays = list[NDArray[Any]]
 
@@ -130,8 +130,7 @@ class Replay:
 
         labelled = [position for position, frame in enumerate(shot) if frame.index in video.truths]
         positions = place_anchors(range(len(shot)), labelled, rules)
-        read_vote = VoteReader(finder, positions, rules)
-        votes = [read_vote(position, vote(position)) for position in positions]
+        votes = [read_vote(position, vote(position), finder.shape, rules) for position in positions]
         anchors = agree(finder, votes, (), rules, run_in_turn)
         if rules.drawing_side != rules.side:
             anchors = sharpen(Finder(frames, self._sam, rules.drawing_side), anchors, (), rules, run_in_turn)

@@ -3,19 +3,16 @@
 import cv2
 import numpy as np
 
-from isomer import opencv
 from isomer.flow.correspondence import Correspondence
 from isomer.flow.rigid_motion import fit_motion, measure_deviation
 from isomer.flow.warp import resize_map
-from isomer.masks import WHOLE, Mask, Probability
+from isomer.masks import WHOLE, Mask
 
 _POINTS = 36  # per side of the grid that gives the camera's motion; with few, scenery seems to move
 _FASTEST = 0.3  # fraction of the fastest pixels' deviation from the camera's motion; flow spills over outlines
 _MARGIN = 0.15  # around a mask, as a fraction of the square root of its area, into which its flow spills
 _TEXTURED = 0.1  # fraction of an area whose flow counts
 _MIN_DIFFERENCE = 6  # gray levels that the camera's motion leaves unexplained; in plain areas flow is a guess
-_SAME = 8  # gray levels by which a place at rest may differ from itself a second later
-_AROUND = 5, 5  # pixels over which they are averaged
 
 
 def find_own_motion(link: Correspondence) -> Mask:
@@ -26,19 +23,6 @@ def find_own_motion(link: Correspondence) -> Mask:
     difference, speed = measure_deviation(link, camera)
     speed = speed * (cv2.blur(difference, (9, 9)) > _MIN_DIFFERENCE)
     return np.asarray(speed > _FASTEST * np.percentile(speed, 99.5), bool)
-
-
-def find_rest(link: Correspondence, objects: Probability) -> Probability:
-    """Return 1 where another frame, however distant, shows the same once the camera's motion is taken out.
-
-    The map has the size of the flow. That of the objects, which do not show the camera's motion, may have any size.
-    """
-    is_background = resize_map(objects, *link.confidence.shape) < 0.5
-    if (camera := fit_motion(link, is_background, WHOLE, _POINTS)) is None:
-        return np.zeros_like(link.confidence)
-    difference, _ = measure_deviation(link, camera)
-    is_same = opencv.blur(np.asarray(difference, np.uint8), _AROUND) < _SAME
-    return opencv.blur(is_same.astype(np.float32), _AROUND)
 
 
 def measure_motion_against_surroundings(link: Correspondence, mask: Mask, others: Mask) -> tuple[float, float]:

@@ -20,7 +20,7 @@ from isomer.tracking.references import Finder, Reference
 from isomer.tracking.rules import Rules
 from isomer.tracking.single_objects import SingleObjects
 from isomer.tracking.tracks import Anchor, Interval, RunPass, run_in_turn
-from isomer.tracking.votes import PrepareVote, Vote, VoteReader
+from isomer.tracking.votes import PrepareVote, Vote, read_vote
 
 
 @dataclass
@@ -67,7 +67,7 @@ class ShotTracker:
     ) -> list[Anchor]:
         """Return some new anchors with their objects, given the known anchors at their ends and trusted masks."""
         # The main network votes, and the votes agree on one mask of all main objects.
-        votes, masks = self._collect_votes(positions, ends)
+        votes, masks = self._collect_votes(positions)
         known = [*(end.agreed for end in ends), *trusted]
         agreed = agree(self.finder, masks, known, self.rules, self.run)
         if self.drawing_finder is not self.finder:
@@ -117,17 +117,14 @@ class ShotTracker:
         masks = [*earlier, *(anchor.agreed for anchor in anchors if anchor.agreed.is_visible)]
         return sorted(dict.fromkeys(masks), key=lambda mask: -mask.trust)[: self.rules.references - 2]
 
-    def _collect_votes(
-        self, positions: Sequence[int], ends: Sequence[Anchor]
-    ) -> tuple[dict[int, Vote], list[Reference]]:
+    def _collect_votes(self, positions: Sequence[int]) -> tuple[dict[int, Vote], list[Reference]]:
         """Return the votes of some anchors, and the main objects in each."""
         nothing = Vote(np.zeros(self.finder.shape, np.float32), np.asarray)
-        read_vote = VoteReader(self.finder, [*positions, *(end.position for end in ends)], self.rules)
 
         def collect(anchor: tuple[int, Callable[[], Vote]]) -> tuple[Vote, Reference]:
             position, run_network = anchor
             vote = run_network()
-            mask = read_vote(position, vote.probability)
+            mask = read_vote(position, vote.probability, self.finder.shape, self.rules)
             if mask.is_visible:  # SAM 2 needs it next, and can read it while the main network has another anchor
                 self.finder.recall(mask)
             return vote, mask

@@ -21,8 +21,6 @@ class Rules:
     side: int = SIDE
 
     # Votes
-    # logits that a vote loses in a place that is at rest while all else of it moves
-    doubt_at_rest: float = 2.5
     # probability from which on a pixel of a vote has to be in the close-up
     possible: float = 0.3
 
@@ -92,8 +90,7 @@ def choose_rules(preset: QualityPreset, is_for_hiding: bool = False) -> Rules:
     rules = Rules(side=side, drawing_side=side, max_spacing=spacing, max_distance=distance, smoothing=preset.smoothing)
     dense = replace(rules, max_distance=min(distance, 6), max_gap=1, frames_per_key=2)
     if is_for_hiding:
-        watchful = replace(dense, max_spacing=min(spacing, 12), max_parts=24, max_bystanders=24)
-        return replace(watchful, doubt_at_rest=0, keeps_doubtful=True)
+        return replace(dense, max_spacing=min(spacing, 12), max_parts=24, max_bystanders=24, keeps_doubtful=True)
     if preset.is_fine:
         return replace(dense, drawing_side=side + SIDE_STEP, max_gap=0.5)
     return rules
