@@ -12,10 +12,10 @@ from isomer.model.encoders.inverted import EfficientNetLite0
 from isomer.model.hidden import hidden_blocks, narrow
 from isomer.objects.filling.detail_inputs import KEY_PLANES
 
-_LAST_BLOCKS = (0, 2, 4, 10, 12)  # of the encoder at strides 2, 4, 8, 16 and 32
+_LAST_BLOCKS = (0, 2, 4, 10, 13)  # of the encoder at strides 2, 4, 8, 16 and 32
 _CHANNELS = (16, 24, 40, 112, 192)  # of their outputs
 _WIDTHS = (8, 24, 48, 64, 96)  # channels of the decoder at these strides
-_FROZEN = 4  # first blocks of the encoder; their gradients would take half of the time of a training
+_UNGUIDED = 4  # first blocks of the encoder, which read only the image
 _GUIDE = 16  # channels that describe the rough map, at stride 4
 _CUES = 4  # see `isomer.flow.motion_cues`
 _MOTION = (16, 32, 48, 64)  # channels that describe them, at strides 4 to 32
@@ -55,11 +55,6 @@ class DetailNetwork(nn.Module):
         self.output_share = _zero(nn.Conv2d(1, _EVIDENCE, 1, bias=False))
         self.guide_maps, self.output_sum = _Evidence(), _WeightedSum()  # as layers, so that they can stay in float32
 
-    def freeze(self) -> None:
-        """Exclude the layers whose gradients are slow from training: the first ones, and depthwise convolutions."""
-        for layer in self.stem, self.blocks[:_FROZEN], *(block.get_submodule("depthwise") for block in self.blocks):
-            layer.requires_grad_(False)
-
     def forward(self, image: Tensor, rough: Tensor, cues: Tensor, last: Tensor, keys: Tensor, share: Tensor) -> Tensor:
         """Return logits [B, H / 2, W / 2] for RGB images, uint8 [B, H, W, 3], and probabilities [B, H, W].
 
@@ -77,11 +72,11 @@ class DetailNetwork(nn.Module):
         guide = self.guide(4 * rough[:, None] - 2) + self.guide_evidence(evidence) + self.guide_share(share)
         guide = F.relu(guide + self.keys_to_guide(keys))
         outputs = [F.relu6(self.stem((image.permute(0, 3, 1, 2).float() - 127) / 128))]
-        for block in self.blocks[:_FROZEN]:
+        for block in self.blocks[:_UNGUIDED]:
             outputs.append(block(outputs[-1]))
         motion = self._encode_motion(cues, keys, guide, outputs[1 + _LAST_BLOCKS[1]])
         outputs[-1] = outputs[-1] + self.to_encoder(guide) + self.motion_to_encoder(motion[1])
-        for block in self.blocks[_FROZEN:]:
+        for block in self.blocks[_UNGUIDED:]:
             outputs.append(block(outputs[-1]))
         maps = [lateral(outputs[1 + last]) for lateral, last in zip(self.lateral, _LAST_BLOCKS, strict=True)]
         for level, x in enumerate(motion):

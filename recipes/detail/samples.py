@@ -15,8 +15,8 @@ from isomer.media import Frame
 from isomer.objects.filling.detail_inputs import KnownMap, read_motion
 from isomer.training.augmentation import degrade
 from recipes.detail.map_errors import repeat_errors, simulate_key, simulate_small, spoil
+from recipes.detail.sample_pool import Samples
 from recipes.detail.shots import BORDER, SIDE, Photo, Shot, cut_shot, stage_shot
-from recipes.sample_pool import Samples
 
 _REAL = 0.15  # fraction of the samples that are of a real clip; there are few clips, and many photographs
 _KEY = 0.28  # fraction that are key frames of the quality `fast`; the others lie between two key frames

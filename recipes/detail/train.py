@@ -3,7 +3,7 @@
     python -m recipes.detail.train detail.safetensors --init WEIGHTS --images FOLDER ... --videos DATASET ...
 
 Folders of images have `images`, `masks` and, from `rough_maps.py`, perhaps `rough`. Videos have a mask in every frame;
-see `teacher.py`. A sample of the pool takes 0.5 MB. `convert.py` makes the files for the package of the result.
+see `teacher.py`. `convert.py` makes the files for the package of the result.
 """
 
 import argparse
@@ -14,40 +14,43 @@ from pathlib import Path
 
 import torch
 import torch.nn.functional as F
-from torch import Tensor, nn
+from torch import Tensor
 
 from isomer.datasets.masks import read_image_with_mask
 from isomer.media.images.files import read_gray, read_image
 from isomer.recipes.arguments import run_recipe
+from isomer.system.process_settings import keep_freed_memory
 from recipes.data_options import create_parser, list_images, list_videos
+from recipes.detail.loop import Trainer, add_training_options, train
 from recipes.detail.network import DetailNetwork, load_detail_network
 from recipes.detail.rough_maps import locate_rough_map
+from recipes.detail.sample_pool import SamplePool
 from recipes.detail.samples import CloseUpSampler
 from recipes.detail.shots import Photo
-from recipes.sample_pool import SamplePool
-from recipes.training_loop import ParameterGroup, Trainer, add_training_options, train
+from recipes.training_loop import ParameterGroup
 
-_BATCH = 64
-_ENCODER_RATE, _RATE = 2e-4, 3e-3
+_BATCH = 6
+_KEY_RATE, _RATE = 4e-3, 3e-4  # of the layers that read the key frames, and of the others
 _OUTLINE_WEIGHT = 3  # that a pixel on the outline has more than others
-_PATCH_WEIGHT = 3  # that one in a wrong patch has more: people see a missing hand, but no outline that is a pixel off
+_PATCH_WEIGHT = (
+    3  # that a pixel in a wrong patch has more: people see a missing hand, and no outline that is a pixel off
+)
 _MIN_AREA = 200  # pixels of an object
 
 
 def create_trainer(network: DetailNetwork, weights: Path, pool: SamplePool, batch: int = _BATCH) -> Trainer:
     """Return the trainer of a network on a pool of `CloseUpSampler`'s samples."""
-    network.to(pool.device).freeze()
+    for encoder in network.stem, network.blocks:  # its gradients would take most of the time
+        encoder.requires_grad_(False)
 
-    def compute_batch_loss(_: nn.Module) -> Tensor:
-        rows = (torch.rand(batch, device=pool.device) * pool.size).long().clamp(max=pool.capacity - 1)
+    def compute_batch_loss() -> Tensor:
+        rows = torch.randint(pool.size, (batch,))
         samples = _augment({name: tensor[rows] for name, tensor in pool.tensors.items()})
-        with torch.autocast("cuda", torch.bfloat16, enabled=pool.device != "cpu", cache_enabled=False):
-            logits = network(**to_inputs(samples))
-        return compute_loss(logits.float(), samples["mask"] / 255)
+        return compute_loss(network(**to_inputs(samples)), samples["mask"] / 255)
 
-    rest = [parameter for name, parameter in network.named_parameters() if not name.startswith("blocks.")]
-    groups = ParameterGroup(list(network.blocks.parameters()), _ENCODER_RATE), ParameterGroup(rest, _RATE)
-    return Trainer(network, groups, compute_batch_loss, weights)
+    keys = [parameter for name, parameter in network.named_parameters() if name.startswith("keys")]
+    rest = [parameter for name, parameter in network.named_parameters() if not name.startswith("keys")]
+    return Trainer(network, [ParameterGroup(keys, _KEY_RATE), ParameterGroup(rest, _RATE)], compute_batch_loss, weights)
 
 
 def to_inputs(samples: Mapping[str, Tensor]) -> dict[str, Tensor]:
@@ -63,11 +66,11 @@ def to_inputs(samples: Mapping[str, Tensor]) -> dict[str, Tensor]:
 
 
 def _augment(samples: dict[str, Tensor]) -> dict[str, Tensor]:
-    """Return samples in other colors, and half of them mirrored, because each is used many times."""
+    """Return samples in other colors, and half of them mirrored, because each is used several times."""
     image = samples["image"] / 255
 
     def normal(deviation: float, channels: int = 1) -> Tensor:
-        return deviation * torch.randn(len(image), 1, 1, channels, device=image.device)
+        return deviation * torch.randn(len(image), 1, 1, channels)
 
     image = torch.where(normal(1) > 1.3, image.roll(1, 3), image)
     image = torch.lerp(image.mean(3, keepdim=True), image, normal(0.25).exp())
@@ -107,12 +110,13 @@ def _read_photo(files: tuple[Path, Path]) -> Photo:
 def main() -> None:
     """Train."""
     parser = create_parser(__doc__)
-    add_training_options(parser, workers=9, pool=100_000)
+    add_training_options(parser)
     parser.add_argument("--encoder-weights", type=Path, help="ImageNet weights of EfficientNet-Lite0 to start from")
     arguments = parser.parse_args()
     sampler = create_sampler(parser, arguments)
     if not (arguments.init or arguments.encoder_weights):
         parser.error("give --init, or --encoder-weights for a new network")
+    keep_freed_memory()
     network = load_detail_network(arguments.init, arguments.encoder_weights)
     train(sampler, partial(create_trainer, network, arguments.weights), arguments)
 

@@ -27,7 +27,6 @@ from isomer.runtime.networks.edges import INPUT_CHANNELS, SLOPE_UNIT, TILE, TILE
 from isomer.system.files import atomic_path
 from isomer.system.process_settings import keep_freed_memory
 from recipes.data_options import create_parser, list_images
-from recipes.edges.loop import ParameterGroup, Schedule, train_network
 from recipes.edges.network import EdgeNetwork
 from recipes.edges.photographs import read_photographs
 from recipes.edges.rough_maps import map_by_stream, map_by_tracker
@@ -40,6 +39,7 @@ from recipes.edges.samples import (
     has_strands,
 )
 from recipes.edges.scenes import SceneMaker
+from recipes.training_loop import ParameterGroup, Schedule, train_network
 
 _BATCH, _FINE = 12, 4  # samples of a step, and those of them that get a second pass at twice the size
 _ALONE = 3  # samples of a step that have no frame before

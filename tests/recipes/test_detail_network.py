@@ -10,20 +10,19 @@ import pytest
 torch = pytest.importorskip("torch")
 
 from isomer.datasets.synthetic.car_scene import draw_scene  # noqa: E402
-from isomer.errors import InputError  # noqa: E402
 from isomer.media import Frame  # noqa: E402
 from isomer.runtime import Runtime  # noqa: E402
 from isomer.runtime.network import load_network  # noqa: E402
 from isomer.weights import BUNDLED_WEIGHTS  # noqa: E402
+from recipes.detail.loop import train  # noqa: E402
 from recipes.detail.network import load_detail_network  # noqa: E402
 from recipes.detail.puppets import cut_into_limbs, fill_hole, film  # noqa: E402
 from recipes.detail.rough_maps import ImagePredictor  # noqa: E402
+from recipes.detail.sample_pool import SamplePool  # noqa: E402
 from recipes.detail.samples import CloseUpSampler  # noqa: E402
 from recipes.detail.shots import SIDE, Photo, cut_shot  # noqa: E402
 from recipes.detail.teacher import label_frames  # noqa: E402
 from recipes.detail.train import create_trainer, to_inputs  # noqa: E402
-from recipes.sample_pool import SamplePool  # noqa: E402
-from recipes.training_loop import train  # noqa: E402
 
 CHECKPOINT = BUNDLED_WEIGHTS.parents[2] / "checkpoints" / "free_detail.safetensors"
 
@@ -83,14 +82,14 @@ def test_the_file_in_the_package_is_the_checkpoint(samples):
 
 
 def test_a_full_pool_replaces_its_oldest_samples():
-    pool = SamplePool(3, "cpu")
+    pool = SamplePool(3)
     for values in [1, 2], [3, 4]:
         pool.add({"values": np.array(values)})
-    assert (pool.tensors["values"].tolist(), pool.size.item()) == ([4, 2, 3], 3)
+    assert (pool.tensors["values"].tolist(), pool.size) == ([4, 2, 3], 3)
 
 
 def test_a_failure_to_draw_samples_is_raised():
-    with pytest.raises(ZeroDivisionError), SamplePool(3, "cpu").refill({"values": 1 / n} for n in [0]):
+    with pytest.raises(ZeroDivisionError), SamplePool(3).refill({"values": 1 / n} for n in [0]):
         pass
 
 
@@ -109,15 +108,8 @@ def test_the_teacher_labels_the_frames_on_both_sides_of_a_checked_one():
 
 @pytest.mark.slow
 def test_a_training_ends_by_the_clock_and_changes_the_weights(tmp_path):
-    weights, options = tmp_path / "new.safetensors", Namespace(workers=1, seed=0, pool=8, device="cpu", minutes=0.05)
+    weights, options = tmp_path / "new.safetensors", Namespace(workers=1, seed=0, pool=8, minutes=0.05)
     create = partial(create_trainer, load_detail_network(CHECKPOINT), weights, batch=2)
     train(CloseUpSampler([draw_figure()], []), create, options)
     old, new = (load_detail_network(path).output.weight for path in (CHECKPOINT, weights))
     assert 0 < (new - old).abs().max() < 0.1
-
-
-@pytest.mark.slow
-@pytest.mark.skipif(torch.cuda.is_available(), reason="this machine has a GPU")
-def test_a_training_on_a_missing_gpu_is_refused():
-    with pytest.raises(InputError, match="--device cpu"):
-        train(CloseUpSampler([draw_figure()], []), create_trainer, Namespace(workers=1, seed=0, device="cuda"))

@@ -74,7 +74,7 @@
 				<port id="0" precision="FP32" names="val_25" />
 			</output>
 		</layer>
-		<layer id="8" name="Constant_238" type="Const" version="opset1">
+		<layer id="8" name="Constant_244" type="Const" version="opset1">
 			<data element_type="i64" shape="4" offset="8" size="32" />
 			<output>
 				<port id="0" precision="I64">
@@ -221,7 +221,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="20" name="Constant_325270" type="Const" version="opset1">
+		<layer id="20" name="Constant_337360" type="Const" version="opset1">
 			<data element_type="i8" shape="32, 3, 3, 3" offset="56" size="864" />
 			<output>
 				<port id="0" precision="I8">
@@ -232,7 +232,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="21" name="Convert_325271" type="Convert" version="opset1">
+		<layer id="21" name="Convert_337361" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -251,7 +251,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="22" name="Constant_325272" type="Const" version="opset1">
+		<layer id="22" name="Constant_337362" type="Const" version="opset1">
 			<data element_type="f32" shape="32, 1, 1, 1" offset="920" size="128" />
 			<output>
 				<port id="0" precision="FP32">
@@ -312,7 +312,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="25" name="Reshape_257" type="Const" version="opset1">
+		<layer id="25" name="Reshape_263" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 32, 1, 1" offset="1048" size="128" />
 			<output>
 				<port id="0" precision="FP32">
@@ -348,7 +348,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="27" name="Maximum_261" type="Maximum" version="opset1">
+		<layer id="27" name="Maximum_267" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -475,7 +475,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="34" name="Constant_325274" type="Const" version="opset1">
+		<layer id="34" name="Constant_337364" type="Const" version="opset1">
 			<data element_type="i8" shape="32, 1, 1, 3, 3" offset="1432" size="288" />
 			<output>
 				<port id="0" precision="I8">
@@ -487,7 +487,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="35" name="Convert_325275" type="Convert" version="opset1">
+		<layer id="35" name="Convert_337365" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -508,7 +508,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="36" name="Constant_325276" type="Const" version="opset1">
+		<layer id="36" name="Constant_337366" type="Const" version="opset1">
 			<data element_type="f32" shape="32, 1, 1, 1, 1" offset="1720" size="128" />
 			<output>
 				<port id="0" precision="FP32">
@@ -574,7 +574,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="39" name="Reshape_321" type="Const" version="opset1">
+		<layer id="39" name="Reshape_327" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 32, 1, 1" offset="1848" size="128" />
 			<output>
 				<port id="0" precision="FP32">
@@ -610,7 +610,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="41" name="Maximum_323" type="Maximum" version="opset1">
+		<layer id="41" name="Maximum_329" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -697,7 +697,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="48" name="Constant_325278" type="Const" version="opset1">
+		<layer id="48" name="Constant_337368" type="Const" version="opset1">
 			<data element_type="i8" shape="16, 32, 1, 1" offset="1976" size="512" />
 			<output>
 				<port id="0" precision="I8">
@@ -708,7 +708,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="49" name="Convert_325279" type="Convert" version="opset1">
+		<layer id="49" name="Convert_337369" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -727,7 +727,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="50" name="Constant_325280" type="Const" version="opset1">
+		<layer id="50" name="Constant_337370" type="Const" version="opset1">
 			<data element_type="f32" shape="16, 1, 1, 1" offset="2488" size="64" />
 			<output>
 				<port id="0" precision="FP32">
@@ -788,7 +788,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="53" name="Reshape_337" type="Const" version="opset1">
+		<layer id="53" name="Reshape_343" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 16, 1, 1" offset="2552" size="64" />
 			<output>
 				<port id="0" precision="FP32">
@@ -871,7 +871,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="60" name="Constant_325282" type="Const" version="opset1">
+		<layer id="60" name="Constant_337372" type="Const" version="opset1">
 			<data element_type="i8" shape="8, 16, 1, 1" offset="2624" size="128" />
 			<output>
 				<port id="0" precision="I8">
@@ -882,7 +882,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="61" name="Convert_325283" type="Convert" version="opset1">
+		<layer id="61" name="Convert_337373" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -901,7 +901,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="62" name="Constant_325284" type="Const" version="opset1">
+		<layer id="62" name="Constant_337374" type="Const" version="opset1">
 			<data element_type="f32" shape="8, 1, 1, 1" offset="2752" size="32" />
 			<output>
 				<port id="0" precision="FP32">
@@ -912,7 +912,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="63" name="lateral.0.1/node_Conv_541/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="63" name="lateral.0.1/node_Conv_553/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -937,7 +937,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="64" name="lateral.0.1/node_Conv_541/WithoutBiases" type="Convolution" version="opset1">
+		<layer id="64" name="lateral.0.1/node_Conv_553/WithoutBiases" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -962,7 +962,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="65" name="Reshape_1580" type="Const" version="opset1">
+		<layer id="65" name="Reshape_1679" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 8, 1, 1" offset="2784" size="32" />
 			<output>
 				<port id="0" precision="FP32">
@@ -973,7 +973,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="66" name="lateral.0.1/node_Conv_541" type="Add" version="opset1">
+		<layer id="66" name="lateral.0.1/node_Conv_553" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -998,31 +998,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="67" name="lateral.0.1/node_Conv_541/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="67" name="lateral.0.1/node_Conv_553/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="2816" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="68" name="lateral.0.1/node_Conv_541/fq_output_0/input_high" type="Const" version="opset1">
+		<layer id="68" name="lateral.0.1/node_Conv_553/fq_output_0/input_high" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="2820" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="69" name="lateral.0.1/node_Conv_541/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="69" name="lateral.0.1/node_Conv_553/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="2816" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="70" name="lateral.0.1/node_Conv_541/fq_output_0/output_high" type="Const" version="opset1">
+		<layer id="70" name="lateral.0.1/node_Conv_553/fq_output_0/output_high" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="2820" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="71" name="lateral.0.1/node_Conv_541/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="71" name="lateral.0.1/node_Conv_553/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -1045,7 +1045,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="72" name="Constant_325286" type="Const" version="opset1">
+		<layer id="72" name="Constant_337376" type="Const" version="opset1">
 			<data element_type="i8" shape="40, 16, 1, 1" offset="2824" size="640" />
 			<output>
 				<port id="0" precision="I8">
@@ -1056,7 +1056,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="73" name="Convert_325287" type="Convert" version="opset1">
+		<layer id="73" name="Convert_337377" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -1075,7 +1075,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="74" name="Constant_325288" type="Const" version="opset1">
+		<layer id="74" name="Constant_337378" type="Const" version="opset1">
 			<data element_type="f32" shape="40, 1, 1, 1" offset="3464" size="160" />
 			<output>
 				<port id="0" precision="FP32">
@@ -1136,7 +1136,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="77" name="Reshape_351" type="Const" version="opset1">
+		<layer id="77" name="Reshape_357" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 40, 1, 1" offset="3624" size="160" />
 			<output>
 				<port id="0" precision="FP32">
@@ -1172,7 +1172,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="79" name="Maximum_353" type="Maximum" version="opset1">
+		<layer id="79" name="Maximum_359" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -1299,7 +1299,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="86" name="Constant_325290" type="Const" version="opset1">
+		<layer id="86" name="Constant_337380" type="Const" version="opset1">
 			<data element_type="i8" shape="40, 1, 1, 3, 3" offset="4104" size="360" />
 			<output>
 				<port id="0" precision="I8">
@@ -1311,7 +1311,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="87" name="Convert_325291" type="Convert" version="opset1">
+		<layer id="87" name="Convert_337381" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -1332,7 +1332,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="88" name="Constant_325292" type="Const" version="opset1">
+		<layer id="88" name="Constant_337382" type="Const" version="opset1">
 			<data element_type="f32" shape="40, 1, 1, 1, 1" offset="4464" size="160" />
 			<output>
 				<port id="0" precision="FP32">
@@ -1398,7 +1398,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="91" name="Reshape_413" type="Const" version="opset1">
+		<layer id="91" name="Reshape_419" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 40, 1, 1" offset="4624" size="160" />
 			<output>
 				<port id="0" precision="FP32">
@@ -1434,7 +1434,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="93" name="Maximum_415" type="Maximum" version="opset1">
+		<layer id="93" name="Maximum_421" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -1521,7 +1521,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="100" name="Constant_325294" type="Const" version="opset1">
+		<layer id="100" name="Constant_337384" type="Const" version="opset1">
 			<data element_type="i8" shape="24, 40, 1, 1" offset="4784" size="960" />
 			<output>
 				<port id="0" precision="I8">
@@ -1532,7 +1532,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="101" name="Convert_325295" type="Convert" version="opset1">
+		<layer id="101" name="Convert_337385" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -1551,7 +1551,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="102" name="Constant_325296" type="Const" version="opset1">
+		<layer id="102" name="Constant_337386" type="Const" version="opset1">
 			<data element_type="f32" shape="24, 1, 1, 1" offset="5744" size="96" />
 			<output>
 				<port id="0" precision="FP32">
@@ -1612,7 +1612,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="105" name="Reshape_429" type="Const" version="opset1">
+		<layer id="105" name="Reshape_435" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 24, 1, 1" offset="5840" size="96" />
 			<output>
 				<port id="0" precision="FP32">
@@ -1695,7 +1695,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="112" name="Constant_325298" type="Const" version="opset1">
+		<layer id="112" name="Constant_337388" type="Const" version="opset1">
 			<data element_type="i8" shape="80, 24, 1, 1" offset="5944" size="1920" />
 			<output>
 				<port id="0" precision="I8">
@@ -1706,7 +1706,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="113" name="Convert_325299" type="Convert" version="opset1">
+		<layer id="113" name="Convert_337389" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -1725,7 +1725,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="114" name="Constant_325300" type="Const" version="opset1">
+		<layer id="114" name="Constant_337390" type="Const" version="opset1">
 			<data element_type="f32" shape="80, 1, 1, 1" offset="7864" size="320" />
 			<output>
 				<port id="0" precision="FP32">
@@ -1786,7 +1786,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="117" name="Reshape_443" type="Const" version="opset1">
+		<layer id="117" name="Reshape_449" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 80, 1, 1" offset="8184" size="320" />
 			<output>
 				<port id="0" precision="FP32">
@@ -1822,7 +1822,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="119" name="Maximum_445" type="Maximum" version="opset1">
+		<layer id="119" name="Maximum_451" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -1949,7 +1949,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="126" name="Constant_325302" type="Const" version="opset1">
+		<layer id="126" name="Constant_337392" type="Const" version="opset1">
 			<data element_type="i8" shape="80, 1, 1, 3, 3" offset="9144" size="720" />
 			<output>
 				<port id="0" precision="I8">
@@ -1961,7 +1961,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="127" name="Convert_325303" type="Convert" version="opset1">
+		<layer id="127" name="Convert_337393" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -1982,7 +1982,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="128" name="Constant_325304" type="Const" version="opset1">
+		<layer id="128" name="Constant_337394" type="Const" version="opset1">
 			<data element_type="f32" shape="80, 1, 1, 1, 1" offset="9864" size="320" />
 			<output>
 				<port id="0" precision="FP32">
@@ -2048,7 +2048,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="131" name="Reshape_505" type="Const" version="opset1">
+		<layer id="131" name="Reshape_511" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 80, 1, 1" offset="10184" size="320" />
 			<output>
 				<port id="0" precision="FP32">
@@ -2084,7 +2084,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="133" name="Maximum_507" type="Maximum" version="opset1">
+		<layer id="133" name="Maximum_513" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -2171,7 +2171,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="140" name="Constant_325306" type="Const" version="opset1">
+		<layer id="140" name="Constant_337396" type="Const" version="opset1">
 			<data element_type="i8" shape="24, 80, 1, 1" offset="10504" size="1920" />
 			<output>
 				<port id="0" precision="I8">
@@ -2182,7 +2182,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="141" name="Convert_325307" type="Convert" version="opset1">
+		<layer id="141" name="Convert_337397" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -2201,7 +2201,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="142" name="Constant_325308" type="Const" version="opset1">
+		<layer id="142" name="Constant_337398" type="Const" version="opset1">
 			<data element_type="f32" shape="24, 1, 1, 1" offset="12424" size="96" />
 			<output>
 				<port id="0" precision="FP32">
@@ -2262,7 +2262,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="145" name="Reshape_521" type="Const" version="opset1">
+		<layer id="145" name="Reshape_527" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 24, 1, 1" offset="12520" size="96" />
 			<output>
 				<port id="0" precision="FP32">
@@ -2417,7 +2417,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="158" name="Constant_325310" type="Const" version="opset1">
+		<layer id="158" name="Constant_337400" type="Const" version="opset1">
 			<data element_type="i8" shape="24, 24, 1, 1" offset="12632" size="576" />
 			<output>
 				<port id="0" precision="I8">
@@ -2428,7 +2428,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="159" name="Convert_325311" type="Convert" version="opset1">
+		<layer id="159" name="Convert_337401" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -2447,7 +2447,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="160" name="Constant_325312" type="Const" version="opset1">
+		<layer id="160" name="Constant_337402" type="Const" version="opset1">
 			<data element_type="f32" shape="24, 1, 1, 1" offset="13208" size="96" />
 			<output>
 				<port id="0" precision="FP32">
@@ -2458,7 +2458,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="161" name="lateral.1.1/node_Conv_543/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="161" name="lateral.1.1/node_Conv_555/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -2483,7 +2483,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="162" name="lateral.1.1/node_Conv_543/WithoutBiases" type="Convolution" version="opset1">
+		<layer id="162" name="lateral.1.1/node_Conv_555/WithoutBiases" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -2508,7 +2508,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="163" name="Reshape_1594" type="Const" version="opset1">
+		<layer id="163" name="Reshape_1693" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 24, 1, 1" offset="13304" size="96" />
 			<output>
 				<port id="0" precision="FP32">
@@ -2519,7 +2519,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="164" name="lateral.1.1/node_Conv_543" type="Add" version="opset1">
+		<layer id="164" name="lateral.1.1/node_Conv_555" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -2544,31 +2544,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="165" name="lateral.1.1/node_Conv_543/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="165" name="lateral.1.1/node_Conv_555/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="13400" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="166" name="lateral.1.1/node_Conv_543/fq_output_0/input_high" type="Const" version="opset1">
+		<layer id="166" name="lateral.1.1/node_Conv_555/fq_output_0/input_high" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="13404" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="167" name="lateral.1.1/node_Conv_543/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="167" name="lateral.1.1/node_Conv_555/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="13400" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="168" name="lateral.1.1/node_Conv_543/fq_output_0/output_high" type="Const" version="opset1">
+		<layer id="168" name="lateral.1.1/node_Conv_555/fq_output_0/output_high" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="13404" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="169" name="lateral.1.1/node_Conv_543/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="169" name="lateral.1.1/node_Conv_555/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -2707,7 +2707,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="178" name="Reshape_214" type="Const" version="opset1">
+		<layer id="178" name="Reshape_220" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 16, 1, 1" offset="15728" size="64" />
 			<output>
 				<port id="0" precision="FP32">
@@ -2821,7 +2821,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="188" name="Maximum_168" type="Maximum" version="opset1">
+		<layer id="188" name="Maximum_174" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -3050,7 +3050,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="200" name="guide_evidence/node_Conv_526" type="Convolution" version="opset1">
+		<layer id="200" name="guide_evidence/node_Conv_538" type="Convolution" version="opset1">
 			<data strides="2, 2" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -3075,31 +3075,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="201" name="guide_evidence/node_Conv_526/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="201" name="guide_evidence/node_Conv_538/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="16580" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="202" name="guide_evidence/node_Conv_526/fq_output_0/input_high" type="Const" version="opset1">
+		<layer id="202" name="guide_evidence/node_Conv_538/fq_output_0/input_high" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="16584" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="203" name="guide_evidence/node_Conv_526/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="203" name="guide_evidence/node_Conv_538/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="16580" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="204" name="guide_evidence/node_Conv_526/fq_output_0/output_high" type="Const" version="opset1">
+		<layer id="204" name="guide_evidence/node_Conv_538/fq_output_0/output_high" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="16584" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="205" name="guide_evidence/node_Conv_526/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="205" name="guide_evidence/node_Conv_538/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -3194,15 +3194,15 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="212" name="val_386" type="Const" version="opset1">
+		<layer id="212" name="val_394" type="Const" version="opset1">
 			<data element_type="i64" shape="2" offset="16600" size="16" />
 			<output>
-				<port id="0" precision="I64" names="val_386">
+				<port id="0" precision="I64" names="val_394">
 					<dim>2</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="213" name="/node_Unsqueeze_525" type="Unsqueeze" version="opset1">
+		<layer id="213" name="/node_Unsqueeze_537" type="Unsqueeze" version="opset1">
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -3258,7 +3258,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="217" name="guide_share/node_Conv_527" type="Convolution" version="opset1">
+		<layer id="217" name="guide_share/node_Conv_539" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -3283,31 +3283,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="218" name="guide_share/node_Conv_527/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="218" name="guide_share/node_Conv_539/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="16688" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="219" name="guide_share/node_Conv_527/fq_output_0/input_high" type="Const" version="opset1">
+		<layer id="219" name="guide_share/node_Conv_539/fq_output_0/input_high" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="16692" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="220" name="guide_share/node_Conv_527/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="220" name="guide_share/node_Conv_539/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="16688" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="221" name="guide_share/node_Conv_527/fq_output_0/output_high" type="Const" version="opset1">
+		<layer id="221" name="guide_share/node_Conv_539/fq_output_0/output_high" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="16692" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="222" name="guide_share/node_Conv_527/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="222" name="guide_share/node_Conv_539/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -3449,7 +3449,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="234" name="Constant_325314" type="Const" version="opset1">
+		<layer id="234" name="Constant_337404" type="Const" version="opset1">
 			<data element_type="i8" shape="32, 7, 2, 2" offset="16712" size="896" />
 			<output>
 				<port id="0" precision="I8">
@@ -3460,7 +3460,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="235" name="Convert_325315" type="Convert" version="opset1">
+		<layer id="235" name="Convert_337405" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -3479,7 +3479,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="236" name="Constant_325316" type="Const" version="opset1">
+		<layer id="236" name="Constant_337406" type="Const" version="opset1">
 			<data element_type="f32" shape="32, 1, 1, 1" offset="17608" size="128" />
 			<output>
 				<port id="0" precision="FP32">
@@ -3540,7 +3540,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="239" name="Reshape_196" type="Const" version="opset1">
+		<layer id="239" name="Reshape_202" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 32, 1, 1" offset="17736" size="128" />
 			<output>
 				<port id="0" precision="FP32">
@@ -3641,7 +3641,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="247" name="Constant_325318" type="Const" version="opset1">
+		<layer id="247" name="Constant_337408" type="Const" version="opset1">
 			<data element_type="i8" shape="16, 32, 1, 1" offset="17868" size="512" />
 			<output>
 				<port id="0" precision="I8">
@@ -3652,7 +3652,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="248" name="Convert_325319" type="Convert" version="opset1">
+		<layer id="248" name="Convert_337409" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -3671,7 +3671,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="249" name="Constant_325320" type="Const" version="opset1">
+		<layer id="249" name="Constant_337410" type="Const" version="opset1">
 			<data element_type="f32" shape="16, 1, 1, 1" offset="18380" size="64" />
 			<output>
 				<port id="0" precision="FP32">
@@ -3732,7 +3732,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="252" name="Reshape_234" type="Const" version="opset1">
+		<layer id="252" name="Reshape_240" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 16, 1, 1" offset="18444" size="64" />
 			<output>
 				<port id="0" precision="FP32">
@@ -3905,7 +3905,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="266" name="Constant_325322" type="Const" version="opset1">
+		<layer id="266" name="Constant_337412" type="Const" version="opset1">
 			<data element_type="i8" shape="24, 16, 1, 1" offset="18520" size="384" />
 			<output>
 				<port id="0" precision="I8">
@@ -3916,7 +3916,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="267" name="Convert_325323" type="Convert" version="opset1">
+		<layer id="267" name="Convert_337413" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -3935,7 +3935,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="268" name="Constant_325324" type="Const" version="opset1">
+		<layer id="268" name="Constant_337414" type="Const" version="opset1">
 			<data element_type="f32" shape="24, 1, 1, 1" offset="18904" size="96" />
 			<output>
 				<port id="0" precision="FP32">
@@ -3946,7 +3946,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="269" name="to_decoder.0/node_conv2d_58/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="269" name="to_decoder.0/node_conv2d_61/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -3971,7 +3971,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="270" name="to_decoder.0/node_conv2d_58/WithoutBiases" type="Convolution" version="opset1">
+		<layer id="270" name="to_decoder.0/node_conv2d_61/WithoutBiases" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -3996,7 +3996,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="271" name="Reshape_1650" type="Const" version="opset1">
+		<layer id="271" name="Reshape_1749" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 24, 1, 1" offset="19000" size="96" />
 			<output>
 				<port id="0" precision="FP32">
@@ -4007,7 +4007,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="272" name="to_decoder.0/node_conv2d_58" type="Add" version="opset1">
+		<layer id="272" name="to_decoder.0/node_conv2d_61" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -4024,7 +4024,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="conv2d_58">
+				<port id="2" precision="FP32" names="conv2d_61">
 					<dim>1</dim>
 					<dim>24</dim>
 					<dim>-1</dim>
@@ -4032,31 +4032,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="273" name="to_decoder.0/node_conv2d_58/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="273" name="to_decoder.0/node_conv2d_61/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="19096" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="274" name="to_decoder.0/node_conv2d_58/fq_output_0/input_high" type="Const" version="opset1">
+		<layer id="274" name="to_decoder.0/node_conv2d_61/fq_output_0/input_high" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="19100" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="275" name="to_decoder.0/node_conv2d_58/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="275" name="to_decoder.0/node_conv2d_61/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="19096" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="276" name="to_decoder.0/node_conv2d_58/fq_output_0/output_high" type="Const" version="opset1">
+		<layer id="276" name="to_decoder.0/node_conv2d_61/fq_output_0/output_high" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="19100" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="277" name="to_decoder.0/node_conv2d_58/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="277" name="to_decoder.0/node_conv2d_61/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -4079,7 +4079,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="278" name="/node_add_26" type="Add" version="opset1">
+		<layer id="278" name="/node_add_27" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -4096,7 +4096,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="add_26">
+				<port id="2" precision="FP32" names="add_27">
 					<dim>1</dim>
 					<dim>24</dim>
 					<dim>-1</dim>
@@ -4104,31 +4104,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="279" name="/node_add_26/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="279" name="/node_add_27/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="19104" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="280" name="/node_add_26/fq_output_0/input_high" type="Const" version="opset1">
+		<layer id="280" name="/node_add_27/fq_output_0/input_high" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="19108" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="281" name="/node_add_26/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="281" name="/node_add_27/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="19104" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="282" name="/node_add_26/fq_output_0/output_high" type="Const" version="opset1">
+		<layer id="282" name="/node_add_27/fq_output_0/output_high" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="19108" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="283" name="/node_add_26/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="283" name="/node_add_27/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -4151,7 +4151,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="284" name="Constant_616" type="Const" version="opset1">
+		<layer id="284" name="Constant_622" type="Const" version="opset1">
 			<data element_type="i64" shape="4" offset="8" size="32" />
 			<output>
 				<port id="0" precision="I64">
@@ -4266,7 +4266,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="293" name="Constant_325326" type="Const" version="opset1">
+		<layer id="293" name="Constant_337416" type="Const" version="opset1">
 			<data element_type="i8" shape="16, 4, 4, 4" offset="19116" size="1024" />
 			<output>
 				<port id="0" precision="I8">
@@ -4277,7 +4277,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="294" name="Convert_325327" type="Convert" version="opset1">
+		<layer id="294" name="Convert_337417" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -4296,7 +4296,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="295" name="Constant_325328" type="Const" version="opset1">
+		<layer id="295" name="Constant_337418" type="Const" version="opset1">
 			<data element_type="f32" shape="16, 1, 1, 1" offset="20140" size="64" />
 			<output>
 				<port id="0" precision="FP32">
@@ -4307,7 +4307,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="296" name="cues.1/node_Conv_529/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="296" name="cues.1/node_Conv_541/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -4332,7 +4332,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="297" name="cues.1/node_Conv_529/WithoutBiases" type="Convolution" version="opset1">
+		<layer id="297" name="cues.1/node_Conv_541/WithoutBiases" type="Convolution" version="opset1">
 			<data strides="2, 2" dilations="1, 1" pads_begin="1, 1" pads_end="1, 1" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -4357,7 +4357,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="298" name="Reshape_632" type="Const" version="opset1">
+		<layer id="298" name="Reshape_638" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 16, 1, 1" offset="20204" size="64" />
 			<output>
 				<port id="0" precision="FP32">
@@ -4368,7 +4368,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="299" name="cues.1/node_Conv_529" type="Add" version="opset1">
+		<layer id="299" name="cues.1/node_Conv_541" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -4393,31 +4393,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="300" name="cues.1/node_Conv_529/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="300" name="cues.1/node_Conv_541/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="20268" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="301" name="cues.1/node_Conv_529/fq_output_0/input_high" type="Const" version="opset1">
+		<layer id="301" name="cues.1/node_Conv_541/fq_output_0/input_high" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="20272" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="302" name="cues.1/node_Conv_529/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="302" name="cues.1/node_Conv_541/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="20268" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="303" name="cues.1/node_Conv_529/fq_output_0/output_high" type="Const" version="opset1">
+		<layer id="303" name="cues.1/node_Conv_541/fq_output_0/output_high" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="20272" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="304" name="cues.1/node_Conv_529/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="304" name="cues.1/node_Conv_541/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -4440,7 +4440,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="305" name="Constant_325330" type="Const" version="opset1">
+		<layer id="305" name="Constant_337420" type="Const" version="opset1">
 			<data element_type="i8" shape="16, 24, 1, 1" offset="20276" size="384" />
 			<output>
 				<port id="0" precision="I8">
@@ -4451,7 +4451,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="306" name="Convert_325331" type="Convert" version="opset1">
+		<layer id="306" name="Convert_337421" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -4470,7 +4470,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="307" name="Constant_325332" type="Const" version="opset1">
+		<layer id="307" name="Constant_337422" type="Const" version="opset1">
 			<data element_type="f32" shape="16, 1, 1, 1" offset="20660" size="64" />
 			<output>
 				<port id="0" precision="FP32">
@@ -4531,7 +4531,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="310" name="Reshape_646" type="Const" version="opset1">
+		<layer id="310" name="Reshape_652" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 16, 1, 1" offset="20724" size="64" />
 			<output>
 				<port id="0" precision="FP32">
@@ -4712,7 +4712,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="325" name="Constant_325334" type="Const" version="opset1">
+		<layer id="325" name="Constant_337424" type="Const" version="opset1">
 			<data element_type="i8" shape="16, 32, 1, 1" offset="20808" size="512" />
 			<output>
 				<port id="0" precision="I8">
@@ -4723,7 +4723,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="326" name="Convert_325335" type="Convert" version="opset1">
+		<layer id="326" name="Convert_337425" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -4742,7 +4742,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="327" name="Constant_325336" type="Const" version="opset1">
+		<layer id="327" name="Constant_337426" type="Const" version="opset1">
 			<data element_type="f32" shape="16, 1, 1, 1" offset="21320" size="64" />
 			<output>
 				<port id="0" precision="FP32">
@@ -4803,7 +4803,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="330" name="Reshape_663" type="Const" version="opset1">
+		<layer id="330" name="Reshape_669" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 16, 1, 1" offset="21384" size="64" />
 			<output>
 				<port id="0" precision="FP32">
@@ -5001,7 +5001,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="345" name="Constant_325338" type="Const" version="opset1">
+		<layer id="345" name="Constant_337428" type="Const" version="opset1">
 			<data element_type="i8" shape="16, 32, 3, 3" offset="21456" size="4608" />
 			<output>
 				<port id="0" precision="I8">
@@ -5012,7 +5012,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="346" name="Convert_325339" type="Convert" version="opset1">
+		<layer id="346" name="Convert_337429" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -5031,7 +5031,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="347" name="Constant_325340" type="Const" version="opset1">
+		<layer id="347" name="Constant_337430" type="Const" version="opset1">
 			<data element_type="f32" shape="16, 1, 1, 1" offset="26064" size="64" />
 			<output>
 				<port id="0" precision="FP32">
@@ -5042,7 +5042,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="348" name="motion.0.1/node_Conv_531/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="348" name="motion.0.1/node_Conv_543/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -5067,7 +5067,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="349" name="motion.0.1/node_Conv_531/WithoutBiases" type="Convolution" version="opset1">
+		<layer id="349" name="motion.0.1/node_Conv_543/WithoutBiases" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="1, 1" pads_end="1, 1" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -5092,7 +5092,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="350" name="Reshape_680" type="Const" version="opset1">
+		<layer id="350" name="Reshape_686" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 16, 1, 1" offset="26128" size="64" />
 			<output>
 				<port id="0" precision="FP32">
@@ -5103,7 +5103,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="351" name="motion.0.1/node_Conv_531" type="Add" version="opset1">
+		<layer id="351" name="motion.0.1/node_Conv_543" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -5193,7 +5193,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="358" name="Constant_325342" type="Const" version="opset1">
+		<layer id="358" name="Constant_337432" type="Const" version="opset1">
 			<data element_type="i8" shape="24, 16, 1, 1" offset="26196" size="384" />
 			<output>
 				<port id="0" precision="I8">
@@ -5204,7 +5204,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="359" name="Convert_325343" type="Convert" version="opset1">
+		<layer id="359" name="Convert_337433" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -5223,7 +5223,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="360" name="Constant_325344" type="Const" version="opset1">
+		<layer id="360" name="Constant_337434" type="Const" version="opset1">
 			<data element_type="f32" shape="24, 1, 1, 1" offset="26580" size="96" />
 			<output>
 				<port id="0" precision="FP32">
@@ -5234,7 +5234,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="361" name="motion_to_decoder.0/node_Conv_550/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="361" name="motion_to_decoder.0/node_Conv_562/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -5259,7 +5259,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="362" name="motion_to_decoder.0/node_Conv_550" type="Convolution" version="opset1">
+		<layer id="362" name="motion_to_decoder.0/node_Conv_562" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -5276,7 +5276,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="conv2d_59">
+				<port id="2" precision="FP32" names="conv2d_62">
 					<dim>1</dim>
 					<dim>24</dim>
 					<dim>-1</dim>
@@ -5284,31 +5284,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="363" name="motion_to_decoder.0/node_Conv_550/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="363" name="motion_to_decoder.0/node_Conv_562/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="26676" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="364" name="motion_to_decoder.0/node_Conv_550/fq_output_0/input_high" type="Const" version="opset1">
+		<layer id="364" name="motion_to_decoder.0/node_Conv_562/fq_output_0/input_high" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="26680" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="365" name="motion_to_decoder.0/node_Conv_550/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="365" name="motion_to_decoder.0/node_Conv_562/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="26676" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="366" name="motion_to_decoder.0/node_Conv_550/fq_output_0/output_high" type="Const" version="opset1">
+		<layer id="366" name="motion_to_decoder.0/node_Conv_562/fq_output_0/output_high" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="26680" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="367" name="motion_to_decoder.0/node_Conv_550/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="367" name="motion_to_decoder.0/node_Conv_562/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -5331,7 +5331,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="368" name="/node_add_27" type="Add" version="opset1">
+		<layer id="368" name="/node_add_28" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -5348,7 +5348,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="add_27">
+				<port id="2" precision="FP32" names="add_28">
 					<dim>1</dim>
 					<dim>24</dim>
 					<dim>-1</dim>
@@ -5356,31 +5356,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="369" name="/node_add_27/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="369" name="/node_add_28/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="26684" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="370" name="/node_add_27/fq_output_0/input_high" type="Const" version="opset1">
+		<layer id="370" name="/node_add_28/fq_output_0/input_high" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="26688" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="371" name="/node_add_27/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="371" name="/node_add_28/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="26684" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="372" name="/node_add_27/fq_output_0/output_high" type="Const" version="opset1">
+		<layer id="372" name="/node_add_28/fq_output_0/output_high" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="26688" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="373" name="/node_add_27/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="373" name="/node_add_28/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -5403,7 +5403,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="374" name="Constant_325346" type="Const" version="opset1">
+		<layer id="374" name="Constant_337436" type="Const" version="opset1">
 			<data element_type="i8" shape="64, 24, 1, 1" offset="26692" size="1536" />
 			<output>
 				<port id="0" precision="I8">
@@ -5414,7 +5414,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="375" name="Convert_325347" type="Convert" version="opset1">
+		<layer id="375" name="Convert_337437" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -5433,7 +5433,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="376" name="Constant_325348" type="Const" version="opset1">
+		<layer id="376" name="Constant_337438" type="Const" version="opset1">
 			<data element_type="f32" shape="64, 1, 1, 1" offset="28228" size="256" />
 			<output>
 				<port id="0" precision="FP32">
@@ -5494,7 +5494,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="379" name="Reshape_536" type="Const" version="opset1">
+		<layer id="379" name="Reshape_542" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 64, 1, 1" offset="28484" size="256" />
 			<output>
 				<port id="0" precision="FP32">
@@ -5530,7 +5530,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="381" name="Maximum_538" type="Maximum" version="opset1">
+		<layer id="381" name="Maximum_544" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -5657,7 +5657,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="388" name="Constant_325350" type="Const" version="opset1">
+		<layer id="388" name="Constant_337440" type="Const" version="opset1">
 			<data element_type="i8" shape="64, 1, 1, 5, 5" offset="29252" size="1600" />
 			<output>
 				<port id="0" precision="I8">
@@ -5669,7 +5669,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="389" name="Convert_325351" type="Convert" version="opset1">
+		<layer id="389" name="Convert_337441" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -5690,7 +5690,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="390" name="Constant_325352" type="Const" version="opset1">
+		<layer id="390" name="Constant_337442" type="Const" version="opset1">
 			<data element_type="f32" shape="64, 1, 1, 1, 1" offset="30852" size="256" />
 			<output>
 				<port id="0" precision="FP32">
@@ -5756,7 +5756,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="393" name="Reshape_598" type="Const" version="opset1">
+		<layer id="393" name="Reshape_604" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 64, 1, 1" offset="31108" size="256" />
 			<output>
 				<port id="0" precision="FP32">
@@ -5792,7 +5792,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="395" name="Maximum_600" type="Maximum" version="opset1">
+		<layer id="395" name="Maximum_606" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -5879,7 +5879,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="402" name="Constant_325354" type="Const" version="opset1">
+		<layer id="402" name="Constant_337444" type="Const" version="opset1">
 			<data element_type="i8" shape="40, 64, 1, 1" offset="31364" size="2560" />
 			<output>
 				<port id="0" precision="I8">
@@ -5890,7 +5890,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="403" name="Convert_325355" type="Convert" version="opset1">
+		<layer id="403" name="Convert_337445" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -5909,7 +5909,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="404" name="Constant_325356" type="Const" version="opset1">
+		<layer id="404" name="Constant_337446" type="Const" version="opset1">
 			<data element_type="f32" shape="40, 1, 1, 1" offset="33924" size="160" />
 			<output>
 				<port id="0" precision="FP32">
@@ -5970,7 +5970,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="407" name="Reshape_614" type="Const" version="opset1">
+		<layer id="407" name="Reshape_620" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 40, 1, 1" offset="34084" size="160" />
 			<output>
 				<port id="0" precision="FP32">
@@ -6053,7 +6053,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="414" name="Constant_325358" type="Const" version="opset1">
+		<layer id="414" name="Constant_337448" type="Const" version="opset1">
 			<data element_type="i8" shape="40, 16, 4, 4" offset="34252" size="10240" />
 			<output>
 				<port id="0" precision="I8">
@@ -6064,7 +6064,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="415" name="Convert_325359" type="Convert" version="opset1">
+		<layer id="415" name="Convert_337449" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -6083,7 +6083,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="416" name="Constant_325360" type="Const" version="opset1">
+		<layer id="416" name="Constant_337450" type="Const" version="opset1">
 			<data element_type="f32" shape="40, 1, 1, 1" offset="44492" size="160" />
 			<output>
 				<port id="0" precision="FP32">
@@ -6094,7 +6094,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="417" name="to_encoder/node_Conv_538/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="417" name="to_encoder/node_Conv_550/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -6119,7 +6119,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="418" name="to_encoder/node_Conv_538" type="Convolution" version="opset1">
+		<layer id="418" name="to_encoder/node_Conv_550" type="Convolution" version="opset1">
 			<data strides="2, 2" dilations="1, 1" pads_begin="1, 1" pads_end="1, 1" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -6144,31 +6144,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="419" name="to_encoder/node_Conv_538/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="419" name="to_encoder/node_Conv_550/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="44652" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="420" name="to_encoder/node_Conv_538/fq_output_0/input_high" type="Const" version="opset1">
+		<layer id="420" name="to_encoder/node_Conv_550/fq_output_0/input_high" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="44656" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="421" name="to_encoder/node_Conv_538/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="421" name="to_encoder/node_Conv_550/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="44652" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="422" name="to_encoder/node_Conv_538/fq_output_0/output_high" type="Const" version="opset1">
+		<layer id="422" name="to_encoder/node_Conv_550/fq_output_0/output_high" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="44656" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="423" name="to_encoder/node_Conv_538/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="423" name="to_encoder/node_Conv_550/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -6263,7 +6263,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="430" name="Constant_325362" type="Const" version="opset1">
+		<layer id="430" name="Constant_337452" type="Const" version="opset1">
 			<data element_type="i8" shape="32, 16, 3, 3" offset="44668" size="4608" />
 			<output>
 				<port id="0" precision="I8">
@@ -6274,7 +6274,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="431" name="Convert_325363" type="Convert" version="opset1">
+		<layer id="431" name="Convert_337453" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -6293,7 +6293,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="432" name="Constant_325364" type="Const" version="opset1">
+		<layer id="432" name="Constant_337454" type="Const" version="opset1">
 			<data element_type="f32" shape="32, 1, 1, 1" offset="49276" size="128" />
 			<output>
 				<port id="0" precision="FP32">
@@ -6304,7 +6304,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="433" name="motion.1.1/node_Conv_533/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="433" name="motion.1.1/node_Conv_545/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -6329,7 +6329,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="434" name="motion.1.1/node_Conv_533/WithoutBiases" type="Convolution" version="opset1">
+		<layer id="434" name="motion.1.1/node_Conv_545/WithoutBiases" type="Convolution" version="opset1">
 			<data strides="2, 2" dilations="1, 1" pads_begin="1, 1" pads_end="1, 1" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -6354,7 +6354,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="435" name="Reshape_695" type="Const" version="opset1">
+		<layer id="435" name="Reshape_701" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 32, 1, 1" offset="49404" size="128" />
 			<output>
 				<port id="0" precision="FP32">
@@ -6365,7 +6365,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="436" name="motion.1.1/node_Conv_533" type="Add" version="opset1">
+		<layer id="436" name="motion.1.1/node_Conv_545" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -6455,7 +6455,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="443" name="Constant_325366" type="Const" version="opset1">
+		<layer id="443" name="Constant_337456" type="Const" version="opset1">
 			<data element_type="i8" shape="40, 32, 1, 1" offset="49536" size="1280" />
 			<output>
 				<port id="0" precision="I8">
@@ -6466,7 +6466,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="444" name="Convert_325367" type="Convert" version="opset1">
+		<layer id="444" name="Convert_337457" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -6485,7 +6485,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="445" name="Constant_325368" type="Const" version="opset1">
+		<layer id="445" name="Constant_337458" type="Const" version="opset1">
 			<data element_type="f32" shape="40, 1, 1, 1" offset="50816" size="160" />
 			<output>
 				<port id="0" precision="FP32">
@@ -6496,7 +6496,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="446" name="motion_to_encoder/node_Conv_539/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="446" name="motion_to_encoder/node_Conv_551/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -6521,7 +6521,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="447" name="motion_to_encoder/node_Conv_539" type="Convolution" version="opset1">
+		<layer id="447" name="motion_to_encoder/node_Conv_551" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -6546,31 +6546,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="448" name="motion_to_encoder/node_Conv_539/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="448" name="motion_to_encoder/node_Conv_551/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="50976" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="449" name="motion_to_encoder/node_Conv_539/fq_output_0/input_high" type="Const" version="opset1">
+		<layer id="449" name="motion_to_encoder/node_Conv_551/fq_output_0/input_high" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="50980" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="450" name="motion_to_encoder/node_Conv_539/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="450" name="motion_to_encoder/node_Conv_551/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="50976" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="451" name="motion_to_encoder/node_Conv_539/fq_output_0/output_high" type="Const" version="opset1">
+		<layer id="451" name="motion_to_encoder/node_Conv_551/fq_output_0/output_high" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="50980" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="452" name="motion_to_encoder/node_Conv_539/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="452" name="motion_to_encoder/node_Conv_551/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -6665,7 +6665,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="459" name="Constant_325370" type="Const" version="opset1">
+		<layer id="459" name="Constant_337460" type="Const" version="opset1">
 			<data element_type="i8" shape="152, 40, 1, 1" offset="50992" size="6080" />
 			<output>
 				<port id="0" precision="I8">
@@ -6676,7 +6676,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="460" name="Convert_325371" type="Convert" version="opset1">
+		<layer id="460" name="Convert_337461" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -6695,7 +6695,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="461" name="Constant_325372" type="Const" version="opset1">
+		<layer id="461" name="Constant_337462" type="Const" version="opset1">
 			<data element_type="f32" shape="152, 1, 1, 1" offset="57072" size="608" />
 			<output>
 				<port id="0" precision="FP32">
@@ -6756,7 +6756,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="464" name="Reshape_746" type="Const" version="opset1">
+		<layer id="464" name="Reshape_752" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 152, 1, 1" offset="57680" size="608" />
 			<output>
 				<port id="0" precision="FP32">
@@ -6792,7 +6792,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="466" name="Maximum_748" type="Maximum" version="opset1">
+		<layer id="466" name="Maximum_754" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -6919,7 +6919,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="473" name="Constant_325374" type="Const" version="opset1">
+		<layer id="473" name="Constant_337464" type="Const" version="opset1">
 			<data element_type="i8" shape="152, 1, 1, 5, 5" offset="59504" size="3800" />
 			<output>
 				<port id="0" precision="I8">
@@ -6931,7 +6931,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="474" name="Convert_325375" type="Convert" version="opset1">
+		<layer id="474" name="Convert_337465" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -6952,7 +6952,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="475" name="Constant_325376" type="Const" version="opset1">
+		<layer id="475" name="Constant_337466" type="Const" version="opset1">
 			<data element_type="f32" shape="152, 1, 1, 1, 1" offset="63304" size="608" />
 			<output>
 				<port id="0" precision="FP32">
@@ -7018,7 +7018,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="478" name="Reshape_808" type="Const" version="opset1">
+		<layer id="478" name="Reshape_814" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 152, 1, 1" offset="63912" size="608" />
 			<output>
 				<port id="0" precision="FP32">
@@ -7054,7 +7054,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="480" name="Maximum_810" type="Maximum" version="opset1">
+		<layer id="480" name="Maximum_816" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -7141,7 +7141,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="487" name="Constant_325378" type="Const" version="opset1">
+		<layer id="487" name="Constant_337468" type="Const" version="opset1">
 			<data element_type="i8" shape="40, 152, 1, 1" offset="64520" size="6080" />
 			<output>
 				<port id="0" precision="I8">
@@ -7152,7 +7152,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="488" name="Convert_325379" type="Convert" version="opset1">
+		<layer id="488" name="Convert_337469" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -7171,7 +7171,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="489" name="Constant_325380" type="Const" version="opset1">
+		<layer id="489" name="Constant_337470" type="Const" version="opset1">
 			<data element_type="f32" shape="40, 1, 1, 1" offset="70600" size="160" />
 			<output>
 				<port id="0" precision="FP32">
@@ -7232,7 +7232,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="492" name="Reshape_824" type="Const" version="opset1">
+		<layer id="492" name="Reshape_830" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 40, 1, 1" offset="70760" size="160" />
 			<output>
 				<port id="0" precision="FP32">
@@ -7387,7 +7387,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="505" name="Constant_325382" type="Const" version="opset1">
+		<layer id="505" name="Constant_337472" type="Const" version="opset1">
 			<data element_type="i8" shape="48, 40, 1, 1" offset="70936" size="1920" />
 			<output>
 				<port id="0" precision="I8">
@@ -7398,7 +7398,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="506" name="Convert_325383" type="Convert" version="opset1">
+		<layer id="506" name="Convert_337473" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -7417,7 +7417,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="507" name="Constant_325384" type="Const" version="opset1">
+		<layer id="507" name="Constant_337474" type="Const" version="opset1">
 			<data element_type="f32" shape="48, 1, 1, 1" offset="72856" size="192" />
 			<output>
 				<port id="0" precision="FP32">
@@ -7428,7 +7428,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="508" name="lateral.2.1/node_Conv_545/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="508" name="lateral.2.1/node_Conv_557/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -7453,7 +7453,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="509" name="lateral.2.1/node_Conv_545/WithoutBiases" type="Convolution" version="opset1">
+		<layer id="509" name="lateral.2.1/node_Conv_557/WithoutBiases" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -7478,7 +7478,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="510" name="Reshape_1608" type="Const" version="opset1">
+		<layer id="510" name="Reshape_1707" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 48, 1, 1" offset="73048" size="192" />
 			<output>
 				<port id="0" precision="FP32">
@@ -7489,7 +7489,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="511" name="lateral.2.1/node_Conv_545" type="Add" version="opset1">
+		<layer id="511" name="lateral.2.1/node_Conv_557" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -7514,31 +7514,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="512" name="lateral.2.1/node_Conv_545/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="512" name="lateral.2.1/node_Conv_557/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="73240" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="513" name="lateral.2.1/node_Conv_545/fq_output_0/input_high" type="Const" version="opset1">
+		<layer id="513" name="lateral.2.1/node_Conv_557/fq_output_0/input_high" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="73244" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="514" name="lateral.2.1/node_Conv_545/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="514" name="lateral.2.1/node_Conv_557/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="73240" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="515" name="lateral.2.1/node_Conv_545/fq_output_0/output_high" type="Const" version="opset1">
+		<layer id="515" name="lateral.2.1/node_Conv_557/fq_output_0/output_high" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="73244" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="516" name="lateral.2.1/node_Conv_545/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="516" name="lateral.2.1/node_Conv_557/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -7627,7 +7627,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="523" name="Constant_325386" type="Const" version="opset1">
+		<layer id="523" name="Constant_337476" type="Const" version="opset1">
 			<data element_type="i8" shape="48, 16, 1, 1" offset="73252" size="768" />
 			<output>
 				<port id="0" precision="I8">
@@ -7638,7 +7638,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="524" name="Convert_325387" type="Convert" version="opset1">
+		<layer id="524" name="Convert_337477" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -7657,7 +7657,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="525" name="Constant_325388" type="Const" version="opset1">
+		<layer id="525" name="Constant_337478" type="Const" version="opset1">
 			<data element_type="f32" shape="48, 1, 1, 1" offset="74020" size="192" />
 			<output>
 				<port id="0" precision="FP32">
@@ -7668,7 +7668,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="526" name="to_decoder.1/node_conv2d_60/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="526" name="to_decoder.1/node_conv2d_63/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -7693,7 +7693,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="527" name="to_decoder.1/node_conv2d_60/WithoutBiases" type="Convolution" version="opset1">
+		<layer id="527" name="to_decoder.1/node_conv2d_63/WithoutBiases" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -7718,7 +7718,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="528" name="Reshape_1669" type="Const" version="opset1">
+		<layer id="528" name="Reshape_1768" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 48, 1, 1" offset="74212" size="192" />
 			<output>
 				<port id="0" precision="FP32">
@@ -7729,7 +7729,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="529" name="to_decoder.1/node_conv2d_60" type="Add" version="opset1">
+		<layer id="529" name="to_decoder.1/node_conv2d_63" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -7746,7 +7746,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="conv2d_60">
+				<port id="2" precision="FP32" names="conv2d_63">
 					<dim>1</dim>
 					<dim>48</dim>
 					<dim>-1</dim>
@@ -7754,31 +7754,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="530" name="to_decoder.1/node_conv2d_60/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="530" name="to_decoder.1/node_conv2d_63/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="74404" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="531" name="to_decoder.1/node_conv2d_60/fq_output_0/input_high" type="Const" version="opset1">
+		<layer id="531" name="to_decoder.1/node_conv2d_63/fq_output_0/input_high" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="74408" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="532" name="to_decoder.1/node_conv2d_60/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="532" name="to_decoder.1/node_conv2d_63/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="74404" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="533" name="to_decoder.1/node_conv2d_60/fq_output_0/output_high" type="Const" version="opset1">
+		<layer id="533" name="to_decoder.1/node_conv2d_63/fq_output_0/output_high" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="74408" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="534" name="to_decoder.1/node_conv2d_60/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="534" name="to_decoder.1/node_conv2d_63/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -7801,217 +7801,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="535" name="/node_add_28" type="Add" version="opset1">
-			<data auto_broadcast="numpy" />
-			<input>
-				<port id="0" precision="FP32">
-					<dim>1</dim>
-					<dim>48</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-				<port id="1" precision="FP32">
-					<dim>1</dim>
-					<dim>48</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-			</input>
-			<output>
-				<port id="2" precision="FP32" names="add_28">
-					<dim>1</dim>
-					<dim>48</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="536" name="/node_add_28/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="74412" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="537" name="/node_add_28/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="74416" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="538" name="/node_add_28/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="74412" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="539" name="/node_add_28/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="74416" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="540" name="/node_add_28/fq_output_0" type="FakeQuantize" version="opset1">
-			<data levels="256" auto_broadcast="numpy" />
-			<input>
-				<port id="0" precision="FP32">
-					<dim>1</dim>
-					<dim>48</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-				<port id="1" precision="FP32" />
-				<port id="2" precision="FP32" />
-				<port id="3" precision="FP32" />
-				<port id="4" precision="FP32" />
-			</input>
-			<output>
-				<port id="5" precision="FP32">
-					<dim>1</dim>
-					<dim>48</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="541" name="Constant_325390" type="Const" version="opset1">
-			<data element_type="i8" shape="48, 32, 1, 1" offset="74420" size="1536" />
-			<output>
-				<port id="0" precision="I8">
-					<dim>48</dim>
-					<dim>32</dim>
-					<dim>1</dim>
-					<dim>1</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="542" name="Convert_325391" type="Convert" version="opset1">
-			<data destination_type="f32" />
-			<input>
-				<port id="0" precision="I8">
-					<dim>48</dim>
-					<dim>32</dim>
-					<dim>1</dim>
-					<dim>1</dim>
-				</port>
-			</input>
-			<output>
-				<port id="1" precision="FP32">
-					<dim>48</dim>
-					<dim>32</dim>
-					<dim>1</dim>
-					<dim>1</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="543" name="Constant_325392" type="Const" version="opset1">
-			<data element_type="f32" shape="48, 1, 1, 1" offset="75956" size="192" />
-			<output>
-				<port id="0" precision="FP32">
-					<dim>48</dim>
-					<dim>1</dim>
-					<dim>1</dim>
-					<dim>1</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="544" name="motion_to_decoder.1/node_Conv_551/fq_weights_1" type="Multiply" version="opset1">
-			<data auto_broadcast="numpy" />
-			<input>
-				<port id="0" precision="FP32">
-					<dim>48</dim>
-					<dim>32</dim>
-					<dim>1</dim>
-					<dim>1</dim>
-				</port>
-				<port id="1" precision="FP32">
-					<dim>48</dim>
-					<dim>1</dim>
-					<dim>1</dim>
-					<dim>1</dim>
-				</port>
-			</input>
-			<output>
-				<port id="2" precision="FP32">
-					<dim>48</dim>
-					<dim>32</dim>
-					<dim>1</dim>
-					<dim>1</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="545" name="motion_to_decoder.1/node_Conv_551" type="Convolution" version="opset1">
-			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
-			<input>
-				<port id="0" precision="FP32">
-					<dim>1</dim>
-					<dim>32</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-				<port id="1" precision="FP32">
-					<dim>48</dim>
-					<dim>32</dim>
-					<dim>1</dim>
-					<dim>1</dim>
-				</port>
-			</input>
-			<output>
-				<port id="2" precision="FP32" names="conv2d_61">
-					<dim>1</dim>
-					<dim>48</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="546" name="motion_to_decoder.1/node_Conv_551/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="76148" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="547" name="motion_to_decoder.1/node_Conv_551/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="76152" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="548" name="motion_to_decoder.1/node_Conv_551/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="76148" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="549" name="motion_to_decoder.1/node_Conv_551/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="76152" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="550" name="motion_to_decoder.1/node_Conv_551/fq_output_0" type="FakeQuantize" version="opset1">
-			<data levels="256" auto_broadcast="numpy" />
-			<input>
-				<port id="0" precision="FP32">
-					<dim>1</dim>
-					<dim>48</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-				<port id="1" precision="FP32" />
-				<port id="2" precision="FP32" />
-				<port id="3" precision="FP32" />
-				<port id="4" precision="FP32" />
-			</input>
-			<output>
-				<port id="5" precision="FP32">
-					<dim>1</dim>
-					<dim>48</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="551" name="/node_add_29" type="Add" version="opset1">
+		<layer id="535" name="/node_add_29" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -8036,31 +7826,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="552" name="/node_add_29/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="76156" size="4" />
+		<layer id="536" name="/node_add_29/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="74412" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="553" name="/node_add_29/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="76160" size="4" />
+		<layer id="537" name="/node_add_29/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="74416" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="554" name="/node_add_29/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="76156" size="4" />
+		<layer id="538" name="/node_add_29/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="74412" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="555" name="/node_add_29/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="76160" size="4" />
+		<layer id="539" name="/node_add_29/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="74416" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="556" name="/node_add_29/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="540" name="/node_add_29/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -8083,7 +7873,217 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="557" name="Constant_325394" type="Const" version="opset1">
+		<layer id="541" name="Constant_337480" type="Const" version="opset1">
+			<data element_type="i8" shape="48, 32, 1, 1" offset="74420" size="1536" />
+			<output>
+				<port id="0" precision="I8">
+					<dim>48</dim>
+					<dim>32</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="542" name="Convert_337481" type="Convert" version="opset1">
+			<data destination_type="f32" />
+			<input>
+				<port id="0" precision="I8">
+					<dim>48</dim>
+					<dim>32</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+			</input>
+			<output>
+				<port id="1" precision="FP32">
+					<dim>48</dim>
+					<dim>32</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="543" name="Constant_337482" type="Const" version="opset1">
+			<data element_type="f32" shape="48, 1, 1, 1" offset="75956" size="192" />
+			<output>
+				<port id="0" precision="FP32">
+					<dim>48</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="544" name="motion_to_decoder.1/node_Conv_563/fq_weights_1" type="Multiply" version="opset1">
+			<data auto_broadcast="numpy" />
+			<input>
+				<port id="0" precision="FP32">
+					<dim>48</dim>
+					<dim>32</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+				<port id="1" precision="FP32">
+					<dim>48</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+			</input>
+			<output>
+				<port id="2" precision="FP32">
+					<dim>48</dim>
+					<dim>32</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="545" name="motion_to_decoder.1/node_Conv_563" type="Convolution" version="opset1">
+			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
+			<input>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>32</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+				<port id="1" precision="FP32">
+					<dim>48</dim>
+					<dim>32</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+			</input>
+			<output>
+				<port id="2" precision="FP32" names="conv2d_64">
+					<dim>1</dim>
+					<dim>48</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="546" name="motion_to_decoder.1/node_Conv_563/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="76148" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="547" name="motion_to_decoder.1/node_Conv_563/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="76152" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="548" name="motion_to_decoder.1/node_Conv_563/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="76148" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="549" name="motion_to_decoder.1/node_Conv_563/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="76152" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="550" name="motion_to_decoder.1/node_Conv_563/fq_output_0" type="FakeQuantize" version="opset1">
+			<data levels="256" auto_broadcast="numpy" />
+			<input>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>48</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+				<port id="1" precision="FP32" />
+				<port id="2" precision="FP32" />
+				<port id="3" precision="FP32" />
+				<port id="4" precision="FP32" />
+			</input>
+			<output>
+				<port id="5" precision="FP32">
+					<dim>1</dim>
+					<dim>48</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="551" name="/node_add_30" type="Add" version="opset1">
+			<data auto_broadcast="numpy" />
+			<input>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>48</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+				<port id="1" precision="FP32">
+					<dim>1</dim>
+					<dim>48</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</input>
+			<output>
+				<port id="2" precision="FP32" names="add_30">
+					<dim>1</dim>
+					<dim>48</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="552" name="/node_add_30/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="76156" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="553" name="/node_add_30/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="76160" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="554" name="/node_add_30/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="76156" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="555" name="/node_add_30/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="76160" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="556" name="/node_add_30/fq_output_0" type="FakeQuantize" version="opset1">
+			<data levels="256" auto_broadcast="numpy" />
+			<input>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>48</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+				<port id="1" precision="FP32" />
+				<port id="2" precision="FP32" />
+				<port id="3" precision="FP32" />
+				<port id="4" precision="FP32" />
+			</input>
+			<output>
+				<port id="5" precision="FP32">
+					<dim>1</dim>
+					<dim>48</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="557" name="Constant_337484" type="Const" version="opset1">
 			<data element_type="i8" shape="96, 40, 1, 1" offset="76164" size="3840" />
 			<output>
 				<port id="0" precision="I8">
@@ -8094,7 +8094,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="558" name="Convert_325395" type="Convert" version="opset1">
+		<layer id="558" name="Convert_337485" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -8113,7 +8113,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="559" name="Constant_325396" type="Const" version="opset1">
+		<layer id="559" name="Constant_337486" type="Const" version="opset1">
 			<data element_type="f32" shape="96, 1, 1, 1" offset="80004" size="384" />
 			<output>
 				<port id="0" precision="FP32">
@@ -8174,7 +8174,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="562" name="Reshape_839" type="Const" version="opset1">
+		<layer id="562" name="Reshape_845" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 96, 1, 1" offset="80388" size="384" />
 			<output>
 				<port id="0" precision="FP32">
@@ -8210,7 +8210,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="564" name="Maximum_841" type="Maximum" version="opset1">
+		<layer id="564" name="Maximum_847" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -8337,7 +8337,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="571" name="Constant_325398" type="Const" version="opset1">
+		<layer id="571" name="Constant_337488" type="Const" version="opset1">
 			<data element_type="i8" shape="96, 1, 1, 3, 3" offset="81540" size="864" />
 			<output>
 				<port id="0" precision="I8">
@@ -8349,7 +8349,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="572" name="Convert_325399" type="Convert" version="opset1">
+		<layer id="572" name="Convert_337489" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -8370,7 +8370,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="573" name="Constant_325400" type="Const" version="opset1">
+		<layer id="573" name="Constant_337490" type="Const" version="opset1">
 			<data element_type="f32" shape="96, 1, 1, 1, 1" offset="82404" size="384" />
 			<output>
 				<port id="0" precision="FP32">
@@ -8436,7 +8436,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="576" name="Reshape_901" type="Const" version="opset1">
+		<layer id="576" name="Reshape_907" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 96, 1, 1" offset="82788" size="384" />
 			<output>
 				<port id="0" precision="FP32">
@@ -8472,7 +8472,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="578" name="Maximum_903" type="Maximum" version="opset1">
+		<layer id="578" name="Maximum_909" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -8559,7 +8559,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="585" name="Constant_325402" type="Const" version="opset1">
+		<layer id="585" name="Constant_337492" type="Const" version="opset1">
 			<data element_type="i8" shape="80, 96, 1, 1" offset="83172" size="7680" />
 			<output>
 				<port id="0" precision="I8">
@@ -8570,7 +8570,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="586" name="Convert_325403" type="Convert" version="opset1">
+		<layer id="586" name="Convert_337493" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -8589,7 +8589,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="587" name="Constant_325404" type="Const" version="opset1">
+		<layer id="587" name="Constant_337494" type="Const" version="opset1">
 			<data element_type="f32" shape="80, 1, 1, 1" offset="90852" size="320" />
 			<output>
 				<port id="0" precision="FP32">
@@ -8650,7 +8650,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="590" name="Reshape_917" type="Const" version="opset1">
+		<layer id="590" name="Reshape_923" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 80, 1, 1" offset="91172" size="320" />
 			<output>
 				<port id="0" precision="FP32">
@@ -8733,7 +8733,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="597" name="Constant_325406" type="Const" version="opset1">
+		<layer id="597" name="Constant_337496" type="Const" version="opset1">
 			<data element_type="i8" shape="264, 80, 1, 1" offset="91500" size="21120" />
 			<output>
 				<port id="0" precision="I8">
@@ -8744,7 +8744,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="598" name="Convert_325407" type="Convert" version="opset1">
+		<layer id="598" name="Convert_337497" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -8763,7 +8763,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="599" name="Constant_325408" type="Const" version="opset1">
+		<layer id="599" name="Constant_337498" type="Const" version="opset1">
 			<data element_type="f32" shape="264, 1, 1, 1" offset="112620" size="1056" />
 			<output>
 				<port id="0" precision="FP32">
@@ -8824,7 +8824,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="602" name="Reshape_931" type="Const" version="opset1">
+		<layer id="602" name="Reshape_937" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 264, 1, 1" offset="113676" size="1056" />
 			<output>
 				<port id="0" precision="FP32">
@@ -8860,7 +8860,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="604" name="Maximum_933" type="Maximum" version="opset1">
+		<layer id="604" name="Maximum_939" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -8987,7 +8987,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="611" name="Constant_325410" type="Const" version="opset1">
+		<layer id="611" name="Constant_337500" type="Const" version="opset1">
 			<data element_type="i8" shape="264, 1, 1, 3, 3" offset="116844" size="2376" />
 			<output>
 				<port id="0" precision="I8">
@@ -8999,7 +8999,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="612" name="Convert_325411" type="Convert" version="opset1">
+		<layer id="612" name="Convert_337501" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -9020,7 +9020,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="613" name="Constant_325412" type="Const" version="opset1">
+		<layer id="613" name="Constant_337502" type="Const" version="opset1">
 			<data element_type="f32" shape="264, 1, 1, 1, 1" offset="119220" size="1056" />
 			<output>
 				<port id="0" precision="FP32">
@@ -9086,7 +9086,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="616" name="Reshape_993" type="Const" version="opset1">
+		<layer id="616" name="Reshape_999" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 264, 1, 1" offset="120276" size="1056" />
 			<output>
 				<port id="0" precision="FP32">
@@ -9122,7 +9122,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="618" name="Maximum_995" type="Maximum" version="opset1">
+		<layer id="618" name="Maximum_1001" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -9209,7 +9209,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="625" name="Constant_325414" type="Const" version="opset1">
+		<layer id="625" name="Constant_337504" type="Const" version="opset1">
 			<data element_type="i8" shape="80, 264, 1, 1" offset="121332" size="21120" />
 			<output>
 				<port id="0" precision="I8">
@@ -9220,7 +9220,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="626" name="Convert_325415" type="Convert" version="opset1">
+		<layer id="626" name="Convert_337505" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -9239,7 +9239,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="627" name="Constant_325416" type="Const" version="opset1">
+		<layer id="627" name="Constant_337506" type="Const" version="opset1">
 			<data element_type="f32" shape="80, 1, 1, 1" offset="142452" size="320" />
 			<output>
 				<port id="0" precision="FP32">
@@ -9300,7 +9300,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="630" name="Reshape_1009" type="Const" version="opset1">
+		<layer id="630" name="Reshape_1015" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 80, 1, 1" offset="142772" size="320" />
 			<output>
 				<port id="0" precision="FP32">
@@ -9455,7 +9455,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="643" name="Constant_325418" type="Const" version="opset1">
+		<layer id="643" name="Constant_337508" type="Const" version="opset1">
 			<data element_type="i8" shape="248, 80, 1, 1" offset="143108" size="19840" />
 			<output>
 				<port id="0" precision="I8">
@@ -9466,7 +9466,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="644" name="Convert_325419" type="Convert" version="opset1">
+		<layer id="644" name="Convert_337509" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -9485,7 +9485,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="645" name="Constant_325420" type="Const" version="opset1">
+		<layer id="645" name="Constant_337510" type="Const" version="opset1">
 			<data element_type="f32" shape="248, 1, 1, 1" offset="162948" size="992" />
 			<output>
 				<port id="0" precision="FP32">
@@ -9546,7 +9546,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="648" name="Reshape_1024" type="Const" version="opset1">
+		<layer id="648" name="Reshape_1030" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 248, 1, 1" offset="163940" size="992" />
 			<output>
 				<port id="0" precision="FP32">
@@ -9582,7 +9582,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="650" name="Maximum_1026" type="Maximum" version="opset1">
+		<layer id="650" name="Maximum_1032" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -9709,7 +9709,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="657" name="Constant_325422" type="Const" version="opset1">
+		<layer id="657" name="Constant_337512" type="Const" version="opset1">
 			<data element_type="i8" shape="248, 1, 1, 3, 3" offset="166916" size="2232" />
 			<output>
 				<port id="0" precision="I8">
@@ -9721,7 +9721,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="658" name="Convert_325423" type="Convert" version="opset1">
+		<layer id="658" name="Convert_337513" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -9742,7 +9742,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="659" name="Constant_325424" type="Const" version="opset1">
+		<layer id="659" name="Constant_337514" type="Const" version="opset1">
 			<data element_type="f32" shape="248, 1, 1, 1, 1" offset="169148" size="992" />
 			<output>
 				<port id="0" precision="FP32">
@@ -9808,7 +9808,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="662" name="Reshape_1086" type="Const" version="opset1">
+		<layer id="662" name="Reshape_1092" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 248, 1, 1" offset="170140" size="992" />
 			<output>
 				<port id="0" precision="FP32">
@@ -9844,7 +9844,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="664" name="Maximum_1088" type="Maximum" version="opset1">
+		<layer id="664" name="Maximum_1094" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -9931,7 +9931,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="671" name="Constant_325426" type="Const" version="opset1">
+		<layer id="671" name="Constant_337516" type="Const" version="opset1">
 			<data element_type="i8" shape="80, 248, 1, 1" offset="171132" size="19840" />
 			<output>
 				<port id="0" precision="I8">
@@ -9942,7 +9942,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="672" name="Convert_325427" type="Convert" version="opset1">
+		<layer id="672" name="Convert_337517" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -9961,7 +9961,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="673" name="Constant_325428" type="Const" version="opset1">
+		<layer id="673" name="Constant_337518" type="Const" version="opset1">
 			<data element_type="f32" shape="80, 1, 1, 1" offset="190972" size="320" />
 			<output>
 				<port id="0" precision="FP32">
@@ -10022,7 +10022,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="676" name="Reshape_1102" type="Const" version="opset1">
+		<layer id="676" name="Reshape_1108" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 80, 1, 1" offset="191292" size="320" />
 			<output>
 				<port id="0" precision="FP32">
@@ -10177,7 +10177,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="689" name="Constant_325430" type="Const" version="opset1">
+		<layer id="689" name="Constant_337520" type="Const" version="opset1">
 			<data element_type="i8" shape="200, 80, 1, 1" offset="191628" size="16000" />
 			<output>
 				<port id="0" precision="I8">
@@ -10188,7 +10188,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="690" name="Convert_325431" type="Convert" version="opset1">
+		<layer id="690" name="Convert_337521" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -10207,7 +10207,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="691" name="Constant_325432" type="Const" version="opset1">
+		<layer id="691" name="Constant_337522" type="Const" version="opset1">
 			<data element_type="f32" shape="200, 1, 1, 1" offset="207628" size="800" />
 			<output>
 				<port id="0" precision="FP32">
@@ -10268,7 +10268,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="694" name="Reshape_1117" type="Const" version="opset1">
+		<layer id="694" name="Reshape_1123" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 200, 1, 1" offset="208428" size="800" />
 			<output>
 				<port id="0" precision="FP32">
@@ -10304,7 +10304,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="696" name="Maximum_1119" type="Maximum" version="opset1">
+		<layer id="696" name="Maximum_1125" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -10431,7 +10431,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="703" name="Constant_325434" type="Const" version="opset1">
+		<layer id="703" name="Constant_337524" type="Const" version="opset1">
 			<data element_type="i8" shape="200, 1, 1, 5, 5" offset="210828" size="5000" />
 			<output>
 				<port id="0" precision="I8">
@@ -10443,7 +10443,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="704" name="Convert_325435" type="Convert" version="opset1">
+		<layer id="704" name="Convert_337525" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -10464,7 +10464,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="705" name="Constant_325436" type="Const" version="opset1">
+		<layer id="705" name="Constant_337526" type="Const" version="opset1">
 			<data element_type="f32" shape="200, 1, 1, 1, 1" offset="215828" size="800" />
 			<output>
 				<port id="0" precision="FP32">
@@ -10530,7 +10530,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="708" name="Reshape_1179" type="Const" version="opset1">
+		<layer id="708" name="Reshape_1185" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 200, 1, 1" offset="216628" size="800" />
 			<output>
 				<port id="0" precision="FP32">
@@ -10566,7 +10566,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="710" name="Maximum_1181" type="Maximum" version="opset1">
+		<layer id="710" name="Maximum_1187" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -10653,7 +10653,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="717" name="Constant_325438" type="Const" version="opset1">
+		<layer id="717" name="Constant_337528" type="Const" version="opset1">
 			<data element_type="i8" shape="112, 200, 1, 1" offset="217428" size="22400" />
 			<output>
 				<port id="0" precision="I8">
@@ -10664,7 +10664,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="718" name="Convert_325439" type="Convert" version="opset1">
+		<layer id="718" name="Convert_337529" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -10683,7 +10683,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="719" name="Constant_325440" type="Const" version="opset1">
+		<layer id="719" name="Constant_337530" type="Const" version="opset1">
 			<data element_type="f32" shape="112, 1, 1, 1" offset="239828" size="448" />
 			<output>
 				<port id="0" precision="FP32">
@@ -10744,7 +10744,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="722" name="Reshape_1195" type="Const" version="opset1">
+		<layer id="722" name="Reshape_1201" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 112, 1, 1" offset="240276" size="448" />
 			<output>
 				<port id="0" precision="FP32">
@@ -10827,7 +10827,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="729" name="Constant_325442" type="Const" version="opset1">
+		<layer id="729" name="Constant_337532" type="Const" version="opset1">
 			<data element_type="i8" shape="376, 112, 1, 1" offset="240732" size="42112" />
 			<output>
 				<port id="0" precision="I8">
@@ -10838,7 +10838,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="730" name="Convert_325443" type="Convert" version="opset1">
+		<layer id="730" name="Convert_337533" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -10857,7 +10857,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="731" name="Constant_325444" type="Const" version="opset1">
+		<layer id="731" name="Constant_337534" type="Const" version="opset1">
 			<data element_type="f32" shape="376, 1, 1, 1" offset="282844" size="1504" />
 			<output>
 				<port id="0" precision="FP32">
@@ -10918,7 +10918,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="734" name="Reshape_1209" type="Const" version="opset1">
+		<layer id="734" name="Reshape_1215" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 376, 1, 1" offset="284348" size="1504" />
 			<output>
 				<port id="0" precision="FP32">
@@ -10954,7 +10954,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="736" name="Maximum_1211" type="Maximum" version="opset1">
+		<layer id="736" name="Maximum_1217" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -11081,7 +11081,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="743" name="Constant_325446" type="Const" version="opset1">
+		<layer id="743" name="Constant_337536" type="Const" version="opset1">
 			<data element_type="i8" shape="376, 1, 1, 5, 5" offset="288860" size="9400" />
 			<output>
 				<port id="0" precision="I8">
@@ -11093,7 +11093,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="744" name="Convert_325447" type="Convert" version="opset1">
+		<layer id="744" name="Convert_337537" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -11114,7 +11114,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="745" name="Constant_325448" type="Const" version="opset1">
+		<layer id="745" name="Constant_337538" type="Const" version="opset1">
 			<data element_type="f32" shape="376, 1, 1, 1, 1" offset="298260" size="1504" />
 			<output>
 				<port id="0" precision="FP32">
@@ -11180,7 +11180,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="748" name="Reshape_1271" type="Const" version="opset1">
+		<layer id="748" name="Reshape_1277" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 376, 1, 1" offset="299764" size="1504" />
 			<output>
 				<port id="0" precision="FP32">
@@ -11216,7 +11216,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="750" name="Maximum_1273" type="Maximum" version="opset1">
+		<layer id="750" name="Maximum_1279" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -11303,7 +11303,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="757" name="Constant_325450" type="Const" version="opset1">
+		<layer id="757" name="Constant_337540" type="Const" version="opset1">
 			<data element_type="i8" shape="112, 376, 1, 1" offset="301268" size="42112" />
 			<output>
 				<port id="0" precision="I8">
@@ -11314,7 +11314,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="758" name="Convert_325451" type="Convert" version="opset1">
+		<layer id="758" name="Convert_337541" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -11333,7 +11333,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="759" name="Constant_325452" type="Const" version="opset1">
+		<layer id="759" name="Constant_337542" type="Const" version="opset1">
 			<data element_type="f32" shape="112, 1, 1, 1" offset="343380" size="448" />
 			<output>
 				<port id="0" precision="FP32">
@@ -11394,7 +11394,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="762" name="Reshape_1287" type="Const" version="opset1">
+		<layer id="762" name="Reshape_1293" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 112, 1, 1" offset="343828" size="448" />
 			<output>
 				<port id="0" precision="FP32">
@@ -11549,7 +11549,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="775" name="Constant_325454" type="Const" version="opset1">
+		<layer id="775" name="Constant_337544" type="Const" version="opset1">
 			<data element_type="i8" shape="360, 112, 1, 1" offset="344292" size="40320" />
 			<output>
 				<port id="0" precision="I8">
@@ -11560,7 +11560,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="776" name="Convert_325455" type="Convert" version="opset1">
+		<layer id="776" name="Convert_337545" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -11579,7 +11579,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="777" name="Constant_325456" type="Const" version="opset1">
+		<layer id="777" name="Constant_337546" type="Const" version="opset1">
 			<data element_type="f32" shape="360, 1, 1, 1" offset="384612" size="1440" />
 			<output>
 				<port id="0" precision="FP32">
@@ -11640,7 +11640,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="780" name="Reshape_1302" type="Const" version="opset1">
+		<layer id="780" name="Reshape_1308" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 360, 1, 1" offset="386052" size="1440" />
 			<output>
 				<port id="0" precision="FP32">
@@ -11676,7 +11676,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="782" name="Maximum_1304" type="Maximum" version="opset1">
+		<layer id="782" name="Maximum_1310" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -11803,7 +11803,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="789" name="Constant_325458" type="Const" version="opset1">
+		<layer id="789" name="Constant_337548" type="Const" version="opset1">
 			<data element_type="i8" shape="360, 1, 1, 5, 5" offset="390372" size="9000" />
 			<output>
 				<port id="0" precision="I8">
@@ -11815,7 +11815,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="790" name="Convert_325459" type="Convert" version="opset1">
+		<layer id="790" name="Convert_337549" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -11836,7 +11836,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="791" name="Constant_325460" type="Const" version="opset1">
+		<layer id="791" name="Constant_337550" type="Const" version="opset1">
 			<data element_type="f32" shape="360, 1, 1, 1, 1" offset="399372" size="1440" />
 			<output>
 				<port id="0" precision="FP32">
@@ -11902,7 +11902,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="794" name="Reshape_1364" type="Const" version="opset1">
+		<layer id="794" name="Reshape_1370" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 360, 1, 1" offset="400812" size="1440" />
 			<output>
 				<port id="0" precision="FP32">
@@ -11938,7 +11938,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="796" name="Maximum_1366" type="Maximum" version="opset1">
+		<layer id="796" name="Maximum_1372" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -12025,7 +12025,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="803" name="Constant_325462" type="Const" version="opset1">
+		<layer id="803" name="Constant_337552" type="Const" version="opset1">
 			<data element_type="i8" shape="112, 360, 1, 1" offset="402252" size="40320" />
 			<output>
 				<port id="0" precision="I8">
@@ -12036,7 +12036,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="804" name="Convert_325463" type="Convert" version="opset1">
+		<layer id="804" name="Convert_337553" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -12055,7 +12055,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="805" name="Constant_325464" type="Const" version="opset1">
+		<layer id="805" name="Constant_337554" type="Const" version="opset1">
 			<data element_type="f32" shape="112, 1, 1, 1" offset="442572" size="448" />
 			<output>
 				<port id="0" precision="FP32">
@@ -12116,7 +12116,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="808" name="Reshape_1380" type="Const" version="opset1">
+		<layer id="808" name="Reshape_1386" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 112, 1, 1" offset="443020" size="448" />
 			<output>
 				<port id="0" precision="FP32">
@@ -12271,7 +12271,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="821" name="Constant_325466" type="Const" version="opset1">
+		<layer id="821" name="Constant_337556" type="Const" version="opset1">
 			<data element_type="i8" shape="64, 112, 1, 1" offset="443484" size="7168" />
 			<output>
 				<port id="0" precision="I8">
@@ -12282,7 +12282,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="822" name="Convert_325467" type="Convert" version="opset1">
+		<layer id="822" name="Convert_337557" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -12301,7 +12301,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="823" name="Constant_325468" type="Const" version="opset1">
+		<layer id="823" name="Constant_337558" type="Const" version="opset1">
 			<data element_type="f32" shape="64, 1, 1, 1" offset="450652" size="256" />
 			<output>
 				<port id="0" precision="FP32">
@@ -12312,7 +12312,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="824" name="lateral.3.1/node_Conv_547/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="824" name="lateral.3.1/node_Conv_559/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -12337,7 +12337,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="825" name="lateral.3.1/node_Conv_547/WithoutBiases" type="Convolution" version="opset1">
+		<layer id="825" name="lateral.3.1/node_Conv_559/WithoutBiases" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -12362,7 +12362,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="826" name="Reshape_1622" type="Const" version="opset1">
+		<layer id="826" name="Reshape_1721" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 64, 1, 1" offset="450908" size="256" />
 			<output>
 				<port id="0" precision="FP32">
@@ -12373,7 +12373,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="827" name="lateral.3.1/node_Conv_547" type="Add" version="opset1">
+		<layer id="827" name="lateral.3.1/node_Conv_559" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -12398,31 +12398,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="828" name="lateral.3.1/node_Conv_547/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="828" name="lateral.3.1/node_Conv_559/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="451164" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="829" name="lateral.3.1/node_Conv_547/fq_output_0/input_high" type="Const" version="opset1">
+		<layer id="829" name="lateral.3.1/node_Conv_559/fq_output_0/input_high" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="451168" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="830" name="lateral.3.1/node_Conv_547/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="830" name="lateral.3.1/node_Conv_559/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="451164" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="831" name="lateral.3.1/node_Conv_547/fq_output_0/output_high" type="Const" version="opset1">
+		<layer id="831" name="lateral.3.1/node_Conv_559/fq_output_0/output_high" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="451168" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="832" name="lateral.3.1/node_Conv_547/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="832" name="lateral.3.1/node_Conv_559/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -12511,7 +12511,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="839" name="Constant_325470" type="Const" version="opset1">
+		<layer id="839" name="Constant_337560" type="Const" version="opset1">
 			<data element_type="i8" shape="64, 16, 1, 1" offset="451176" size="1024" />
 			<output>
 				<port id="0" precision="I8">
@@ -12522,7 +12522,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="840" name="Convert_325471" type="Convert" version="opset1">
+		<layer id="840" name="Convert_337561" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -12541,7 +12541,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="841" name="Constant_325472" type="Const" version="opset1">
+		<layer id="841" name="Constant_337562" type="Const" version="opset1">
 			<data element_type="f32" shape="64, 1, 1, 1" offset="452200" size="256" />
 			<output>
 				<port id="0" precision="FP32">
@@ -12552,7 +12552,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="842" name="to_decoder.2/node_conv2d_62/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="842" name="to_decoder.2/node_conv2d_65/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -12577,7 +12577,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="843" name="to_decoder.2/node_conv2d_62/WithoutBiases" type="Convolution" version="opset1">
+		<layer id="843" name="to_decoder.2/node_conv2d_65/WithoutBiases" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -12602,7 +12602,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="844" name="Reshape_1688" type="Const" version="opset1">
+		<layer id="844" name="Reshape_1787" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 64, 1, 1" offset="452456" size="256" />
 			<output>
 				<port id="0" precision="FP32">
@@ -12613,7 +12613,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="845" name="to_decoder.2/node_conv2d_62" type="Add" version="opset1">
+		<layer id="845" name="to_decoder.2/node_conv2d_65" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -12630,7 +12630,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="conv2d_62">
+				<port id="2" precision="FP32" names="conv2d_65">
 					<dim>1</dim>
 					<dim>64</dim>
 					<dim>-1</dim>
@@ -12638,31 +12638,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="846" name="to_decoder.2/node_conv2d_62/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="846" name="to_decoder.2/node_conv2d_65/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="452712" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="847" name="to_decoder.2/node_conv2d_62/fq_output_0/input_high" type="Const" version="opset1">
+		<layer id="847" name="to_decoder.2/node_conv2d_65/fq_output_0/input_high" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="452716" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="848" name="to_decoder.2/node_conv2d_62/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="848" name="to_decoder.2/node_conv2d_65/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="452712" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="849" name="to_decoder.2/node_conv2d_62/fq_output_0/output_high" type="Const" version="opset1">
+		<layer id="849" name="to_decoder.2/node_conv2d_65/fq_output_0/output_high" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="452716" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="850" name="to_decoder.2/node_conv2d_62/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="850" name="to_decoder.2/node_conv2d_65/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -12685,7 +12685,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="851" name="/node_add_30" type="Add" version="opset1">
+		<layer id="851" name="/node_add_31" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -12702,7 +12702,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="add_30">
+				<port id="2" precision="FP32" names="add_31">
 					<dim>1</dim>
 					<dim>64</dim>
 					<dim>-1</dim>
@@ -12710,31 +12710,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="852" name="/node_add_30/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="852" name="/node_add_31/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="452720" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="853" name="/node_add_30/fq_output_0/input_high" type="Const" version="opset1">
+		<layer id="853" name="/node_add_31/fq_output_0/input_high" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="452724" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="854" name="/node_add_30/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="854" name="/node_add_31/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="452720" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="855" name="/node_add_30/fq_output_0/output_high" type="Const" version="opset1">
+		<layer id="855" name="/node_add_31/fq_output_0/output_high" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="452724" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="856" name="/node_add_30/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="856" name="/node_add_31/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -12757,7 +12757,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="857" name="Constant_325474" type="Const" version="opset1">
+		<layer id="857" name="Constant_337564" type="Const" version="opset1">
 			<data element_type="i8" shape="48, 32, 3, 3" offset="452728" size="13824" />
 			<output>
 				<port id="0" precision="I8">
@@ -12768,7 +12768,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="858" name="Convert_325475" type="Convert" version="opset1">
+		<layer id="858" name="Convert_337565" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -12787,7 +12787,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="859" name="Constant_325476" type="Const" version="opset1">
+		<layer id="859" name="Constant_337566" type="Const" version="opset1">
 			<data element_type="f32" shape="48, 1, 1, 1" offset="466552" size="192" />
 			<output>
 				<port id="0" precision="FP32">
@@ -12798,7 +12798,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="860" name="motion.2.1/node_Conv_535/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="860" name="motion.2.1/node_Conv_547/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -12823,7 +12823,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="861" name="motion.2.1/node_Conv_535/WithoutBiases" type="Convolution" version="opset1">
+		<layer id="861" name="motion.2.1/node_Conv_547/WithoutBiases" type="Convolution" version="opset1">
 			<data strides="2, 2" dilations="1, 1" pads_begin="1, 1" pads_end="1, 1" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -12848,7 +12848,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="862" name="Reshape_710" type="Const" version="opset1">
+		<layer id="862" name="Reshape_716" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 48, 1, 1" offset="466744" size="192" />
 			<output>
 				<port id="0" precision="FP32">
@@ -12859,7 +12859,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="863" name="motion.2.1/node_Conv_535" type="Add" version="opset1">
+		<layer id="863" name="motion.2.1/node_Conv_547" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -12949,7 +12949,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="870" name="Constant_325478" type="Const" version="opset1">
+		<layer id="870" name="Constant_337568" type="Const" version="opset1">
 			<data element_type="i8" shape="64, 48, 1, 1" offset="466940" size="3072" />
 			<output>
 				<port id="0" precision="I8">
@@ -12960,7 +12960,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="871" name="Convert_325479" type="Convert" version="opset1">
+		<layer id="871" name="Convert_337569" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -12979,7 +12979,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="872" name="Constant_325480" type="Const" version="opset1">
+		<layer id="872" name="Constant_337570" type="Const" version="opset1">
 			<data element_type="f32" shape="64, 1, 1, 1" offset="470012" size="256" />
 			<output>
 				<port id="0" precision="FP32">
@@ -12990,7 +12990,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="873" name="motion_to_decoder.2/node_Conv_552/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="873" name="motion_to_decoder.2/node_Conv_564/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -13015,7 +13015,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="874" name="motion_to_decoder.2/node_Conv_552" type="Convolution" version="opset1">
+		<layer id="874" name="motion_to_decoder.2/node_Conv_564" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -13032,7 +13032,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="conv2d_63">
+				<port id="2" precision="FP32" names="conv2d_66">
 					<dim>1</dim>
 					<dim>64</dim>
 					<dim>-1</dim>
@@ -13040,31 +13040,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="875" name="motion_to_decoder.2/node_Conv_552/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="875" name="motion_to_decoder.2/node_Conv_564/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="470268" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="876" name="motion_to_decoder.2/node_Conv_552/fq_output_0/input_high" type="Const" version="opset1">
+		<layer id="876" name="motion_to_decoder.2/node_Conv_564/fq_output_0/input_high" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="470272" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="877" name="motion_to_decoder.2/node_Conv_552/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="877" name="motion_to_decoder.2/node_Conv_564/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="470268" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="878" name="motion_to_decoder.2/node_Conv_552/fq_output_0/output_high" type="Const" version="opset1">
+		<layer id="878" name="motion_to_decoder.2/node_Conv_564/fq_output_0/output_high" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="470272" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="879" name="motion_to_decoder.2/node_Conv_552/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="879" name="motion_to_decoder.2/node_Conv_564/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -13087,7 +13087,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="880" name="/node_add_31" type="Add" version="opset1">
+		<layer id="880" name="/node_add_32" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -13104,7 +13104,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="add_31">
+				<port id="2" precision="FP32" names="add_32">
 					<dim>1</dim>
 					<dim>64</dim>
 					<dim>-1</dim>
@@ -13112,31 +13112,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="881" name="/node_add_31/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="881" name="/node_add_32/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="470276" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="882" name="/node_add_31/fq_output_0/input_high" type="Const" version="opset1">
+		<layer id="882" name="/node_add_32/fq_output_0/input_high" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="470280" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="883" name="/node_add_31/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="883" name="/node_add_32/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="470276" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="884" name="/node_add_31/fq_output_0/output_high" type="Const" version="opset1">
+		<layer id="884" name="/node_add_32/fq_output_0/output_high" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="470280" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="885" name="/node_add_31/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="885" name="/node_add_32/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -13159,7 +13159,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="886" name="Constant_325482" type="Const" version="opset1">
+		<layer id="886" name="Constant_337572" type="Const" version="opset1">
 			<data element_type="i8" shape="280, 112, 1, 1" offset="470284" size="31360" />
 			<output>
 				<port id="0" precision="I8">
@@ -13170,7 +13170,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="887" name="Convert_325483" type="Convert" version="opset1">
+		<layer id="887" name="Convert_337573" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -13189,7 +13189,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="888" name="Constant_325484" type="Const" version="opset1">
+		<layer id="888" name="Constant_337574" type="Const" version="opset1">
 			<data element_type="f32" shape="280, 1, 1, 1" offset="501644" size="1120" />
 			<output>
 				<port id="0" precision="FP32">
@@ -13250,7 +13250,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="891" name="Reshape_1395" type="Const" version="opset1">
+		<layer id="891" name="Reshape_1401" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 280, 1, 1" offset="502764" size="1120" />
 			<output>
 				<port id="0" precision="FP32">
@@ -13286,7 +13286,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="893" name="Maximum_1397" type="Maximum" version="opset1">
+		<layer id="893" name="Maximum_1403" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -13413,7 +13413,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="900" name="Constant_325486" type="Const" version="opset1">
+		<layer id="900" name="Constant_337576" type="Const" version="opset1">
 			<data element_type="i8" shape="280, 1, 1, 5, 5" offset="506124" size="7000" />
 			<output>
 				<port id="0" precision="I8">
@@ -13425,7 +13425,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="901" name="Convert_325487" type="Convert" version="opset1">
+		<layer id="901" name="Convert_337577" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -13446,7 +13446,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="902" name="Constant_325488" type="Const" version="opset1">
+		<layer id="902" name="Constant_337578" type="Const" version="opset1">
 			<data element_type="f32" shape="280, 1, 1, 1, 1" offset="513124" size="1120" />
 			<output>
 				<port id="0" precision="FP32">
@@ -13512,7 +13512,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="905" name="Reshape_1457" type="Const" version="opset1">
+		<layer id="905" name="Reshape_1463" type="Const" version="opset1">
 			<data element_type="f32" shape="1, 280, 1, 1" offset="514244" size="1120" />
 			<output>
 				<port id="0" precision="FP32">
@@ -13548,7 +13548,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="907" name="Maximum_1459" type="Maximum" version="opset1">
+		<layer id="907" name="Maximum_1465" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -13595,7 +13595,7 @@
 			</output>
 		</layer>
 		<layer id="910" name="blocks.11/node_relu6_23/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="0" size="4" />
+			<data element_type="f32" shape="" offset="515364" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -13607,7 +13607,7 @@
 			</output>
 		</layer>
 		<layer id="912" name="blocks.11/node_relu6_23/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="0" size="4" />
+			<data element_type="f32" shape="" offset="515364" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -13635,8 +13635,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="914" name="Constant_325490" type="Const" version="opset1">
-			<data element_type="i8" shape="192, 280, 1, 1" offset="515364" size="53760" />
+		<layer id="914" name="Constant_337580" type="Const" version="opset1">
+			<data element_type="i8" shape="192, 280, 1, 1" offset="515368" size="53760" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>192</dim>
@@ -13646,7 +13646,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="915" name="Convert_325491" type="Convert" version="opset1">
+		<layer id="915" name="Convert_337581" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -13665,8 +13665,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="916" name="Constant_325492" type="Const" version="opset1">
-			<data element_type="f32" shape="192, 1, 1, 1" offset="569124" size="768" />
+		<layer id="916" name="Constant_337582" type="Const" version="opset1">
+			<data element_type="f32" shape="192, 1, 1, 1" offset="569128" size="768" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>192</dim>
@@ -13726,8 +13726,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="919" name="Reshape_1473" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 192, 1, 1" offset="569892" size="768" />
+		<layer id="919" name="Reshape_1479" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 192, 1, 1" offset="569896" size="768" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -13763,25 +13763,25 @@
 			</output>
 		</layer>
 		<layer id="921" name="blocks.11.project/node_conv2d_49/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="570660" size="4" />
+			<data element_type="f32" shape="" offset="570664" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="922" name="blocks.11.project/node_conv2d_49/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="570664" size="4" />
+			<data element_type="f32" shape="" offset="570668" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="923" name="blocks.11.project/node_conv2d_49/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="570660" size="4" />
+			<data element_type="f32" shape="" offset="570664" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="924" name="blocks.11.project/node_conv2d_49/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="570664" size="4" />
+			<data element_type="f32" shape="" offset="570668" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -13809,8 +13809,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="926" name="Constant_325494" type="Const" version="opset1">
-			<data element_type="i8" shape="448, 192, 1, 1" offset="570668" size="86016" />
+		<layer id="926" name="Constant_337584" type="Const" version="opset1">
+			<data element_type="i8" shape="448, 192, 1, 1" offset="570672" size="86016" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>448</dim>
@@ -13820,7 +13820,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="927" name="Convert_325495" type="Convert" version="opset1">
+		<layer id="927" name="Convert_337585" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -13839,8 +13839,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="928" name="Constant_325496" type="Const" version="opset1">
-			<data element_type="f32" shape="448, 1, 1, 1" offset="656684" size="1792" />
+		<layer id="928" name="Constant_337586" type="Const" version="opset1">
+			<data element_type="f32" shape="448, 1, 1, 1" offset="656688" size="1792" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>448</dim>
@@ -13900,8 +13900,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="931" name="Reshape_1487" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 448, 1, 1" offset="658476" size="1792" />
+		<layer id="931" name="Reshape_1493" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 448, 1, 1" offset="658480" size="1792" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -13936,7 +13936,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="933" name="Maximum_1489" type="Maximum" version="opset1">
+		<layer id="933" name="Maximum_1495" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -13977,7 +13977,7 @@
 			</output>
 		</layer>
 		<layer id="935" name="blocks.12/node_relu6_24/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 448, 1, 1" offset="660268" size="1792" />
+			<data element_type="f32" shape="1, 448, 1, 1" offset="660272" size="1792" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -13988,7 +13988,7 @@
 			</output>
 		</layer>
 		<layer id="936" name="blocks.12/node_relu6_24/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 448, 1, 1" offset="662060" size="1792" />
+			<data element_type="f32" shape="1, 448, 1, 1" offset="662064" size="1792" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -13999,7 +13999,7 @@
 			</output>
 		</layer>
 		<layer id="937" name="blocks.12/node_relu6_24/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 448, 1, 1" offset="660268" size="1792" />
+			<data element_type="f32" shape="1, 448, 1, 1" offset="660272" size="1792" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -14010,7 +14010,7 @@
 			</output>
 		</layer>
 		<layer id="938" name="blocks.12/node_relu6_24/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 448, 1, 1" offset="662060" size="1792" />
+			<data element_type="f32" shape="1, 448, 1, 1" offset="662064" size="1792" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -14063,8 +14063,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="940" name="Constant_325498" type="Const" version="opset1">
-			<data element_type="i8" shape="448, 1, 1, 5, 5" offset="663852" size="11200" />
+		<layer id="940" name="Constant_337588" type="Const" version="opset1">
+			<data element_type="i8" shape="448, 1, 1, 5, 5" offset="663856" size="11200" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>448</dim>
@@ -14075,7 +14075,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="941" name="Convert_325499" type="Convert" version="opset1">
+		<layer id="941" name="Convert_337589" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -14096,8 +14096,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="942" name="Constant_325500" type="Const" version="opset1">
-			<data element_type="f32" shape="448, 1, 1, 1, 1" offset="675052" size="1792" />
+		<layer id="942" name="Constant_337590" type="Const" version="opset1">
+			<data element_type="f32" shape="448, 1, 1, 1, 1" offset="675056" size="1792" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>448</dim>
@@ -14162,8 +14162,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="945" name="Reshape_1549" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 448, 1, 1" offset="676844" size="1792" />
+		<layer id="945" name="Reshape_1555" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 448, 1, 1" offset="676848" size="1792" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -14198,7 +14198,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="947" name="Maximum_1551" type="Maximum" version="opset1">
+		<layer id="947" name="Maximum_1557" type="Maximum" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32" />
@@ -14285,8 +14285,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="954" name="Constant_325502" type="Const" version="opset1">
-			<data element_type="i8" shape="192, 448, 1, 1" offset="678636" size="86016" />
+		<layer id="954" name="Constant_337592" type="Const" version="opset1">
+			<data element_type="i8" shape="192, 448, 1, 1" offset="678640" size="86016" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>192</dim>
@@ -14296,7 +14296,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="955" name="Convert_325503" type="Convert" version="opset1">
+		<layer id="955" name="Convert_337593" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -14315,8 +14315,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="956" name="Constant_325504" type="Const" version="opset1">
-			<data element_type="f32" shape="192, 1, 1, 1" offset="764652" size="768" />
+		<layer id="956" name="Constant_337594" type="Const" version="opset1">
+			<data element_type="f32" shape="192, 1, 1, 1" offset="764656" size="768" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>192</dim>
@@ -14376,8 +14376,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="959" name="Reshape_1565" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 192, 1, 1" offset="765420" size="768" />
+		<layer id="959" name="Reshape_1571" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 192, 1, 1" offset="765424" size="768" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -14413,25 +14413,25 @@
 			</output>
 		</layer>
 		<layer id="961" name="blocks.12.project/node_conv2d_52/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="766188" size="4" />
+			<data element_type="f32" shape="" offset="766192" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="962" name="blocks.12.project/node_conv2d_52/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="766192" size="4" />
+			<data element_type="f32" shape="" offset="766196" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="963" name="blocks.12.project/node_conv2d_52/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="766188" size="4" />
+			<data element_type="f32" shape="" offset="766192" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="964" name="blocks.12.project/node_conv2d_52/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="766192" size="4" />
+			<data element_type="f32" shape="" offset="766196" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -14485,25 +14485,25 @@
 			</output>
 		</layer>
 		<layer id="967" name="blocks.12/node_add_25/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="766196" size="4" />
+			<data element_type="f32" shape="" offset="766200" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="968" name="blocks.12/node_add_25/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="766200" size="4" />
+			<data element_type="f32" shape="" offset="766204" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="969" name="blocks.12/node_add_25/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="766196" size="4" />
+			<data element_type="f32" shape="" offset="766200" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
 		<layer id="970" name="blocks.12/node_add_25/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="766200" size="4" />
+			<data element_type="f32" shape="" offset="766204" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
@@ -14531,8 +14531,730 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="972" name="Constant_325506" type="Const" version="opset1">
-			<data element_type="i8" shape="96, 192, 1, 1" offset="766204" size="18432" />
+		<layer id="972" name="Constant_337596" type="Const" version="opset1">
+			<data element_type="i8" shape="376, 192, 1, 1" offset="766208" size="72192" />
+			<output>
+				<port id="0" precision="I8">
+					<dim>376</dim>
+					<dim>192</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="973" name="Convert_337597" type="Convert" version="opset1">
+			<data destination_type="f32" />
+			<input>
+				<port id="0" precision="I8">
+					<dim>376</dim>
+					<dim>192</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+			</input>
+			<output>
+				<port id="1" precision="FP32">
+					<dim>376</dim>
+					<dim>192</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="974" name="Constant_337598" type="Const" version="opset1">
+			<data element_type="f32" shape="376, 1, 1, 1" offset="838400" size="1504" />
+			<output>
+				<port id="0" precision="FP32">
+					<dim>376</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="975" name="blocks.13.expand/node_conv2d_53/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+			<data auto_broadcast="numpy" />
+			<input>
+				<port id="0" precision="FP32">
+					<dim>376</dim>
+					<dim>192</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+				<port id="1" precision="FP32">
+					<dim>376</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+			</input>
+			<output>
+				<port id="2" precision="FP32">
+					<dim>376</dim>
+					<dim>192</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="976" name="blocks.13.expand/node_conv2d_53/WithoutBiases" type="Convolution" version="opset1">
+			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
+			<input>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>192</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+				<port id="1" precision="FP32">
+					<dim>376</dim>
+					<dim>192</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+			</input>
+			<output>
+				<port id="2" precision="FP32">
+					<dim>1</dim>
+					<dim>376</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="977" name="Reshape_1586" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 376, 1, 1" offset="839904" size="1504" />
+			<output>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>376</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="978" name="blocks.13.expand/node_conv2d_53" type="Add" version="opset1">
+			<data auto_broadcast="numpy" />
+			<input>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>376</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+				<port id="1" precision="FP32">
+					<dim>1</dim>
+					<dim>376</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+			</input>
+			<output>
+				<port id="2" precision="FP32" names="conv2d_53">
+					<dim>1</dim>
+					<dim>376</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="979" name="Maximum_1588" type="Maximum" version="opset1">
+			<data auto_broadcast="numpy" />
+			<input>
+				<port id="0" precision="FP32" />
+				<port id="1" precision="FP32">
+					<dim>1</dim>
+					<dim>376</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</input>
+			<output>
+				<port id="2" precision="FP32">
+					<dim>1</dim>
+					<dim>376</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="980" name="blocks.13/node_relu6_26" type="Minimum" version="opset1">
+			<data auto_broadcast="numpy" />
+			<input>
+				<port id="0" precision="FP32" />
+				<port id="1" precision="FP32">
+					<dim>1</dim>
+					<dim>376</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</input>
+			<output>
+				<port id="2" precision="FP32" names="relu6_26">
+					<dim>1</dim>
+					<dim>376</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="981" name="blocks.13/node_relu6_26/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 376, 1, 1" offset="285852" size="1504" />
+			<output>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>376</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="982" name="blocks.13/node_relu6_26/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 376, 1, 1" offset="841408" size="1504" />
+			<output>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>376</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="983" name="blocks.13/node_relu6_26/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 376, 1, 1" offset="285852" size="1504" />
+			<output>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>376</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="984" name="blocks.13/node_relu6_26/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 376, 1, 1" offset="841408" size="1504" />
+			<output>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>376</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="985" name="blocks.13/node_relu6_26/fq_output_0" type="FakeQuantize" version="opset1">
+			<data levels="256" auto_broadcast="numpy" />
+			<input>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>376</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+				<port id="1" precision="FP32">
+					<dim>1</dim>
+					<dim>376</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+				<port id="2" precision="FP32">
+					<dim>1</dim>
+					<dim>376</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+				<port id="3" precision="FP32">
+					<dim>1</dim>
+					<dim>376</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+				<port id="4" precision="FP32">
+					<dim>1</dim>
+					<dim>376</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+			</input>
+			<output>
+				<port id="5" precision="FP32">
+					<dim>1</dim>
+					<dim>376</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="986" name="Constant_337600" type="Const" version="opset1">
+			<data element_type="i8" shape="376, 1, 1, 5, 5" offset="842912" size="9400" />
+			<output>
+				<port id="0" precision="I8">
+					<dim>376</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+					<dim>5</dim>
+					<dim>5</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="987" name="Convert_337601" type="Convert" version="opset1">
+			<data destination_type="f32" />
+			<input>
+				<port id="0" precision="I8">
+					<dim>376</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+					<dim>5</dim>
+					<dim>5</dim>
+				</port>
+			</input>
+			<output>
+				<port id="1" precision="FP32">
+					<dim>376</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+					<dim>5</dim>
+					<dim>5</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="988" name="Constant_337602" type="Const" version="opset1">
+			<data element_type="f32" shape="376, 1, 1, 1, 1" offset="852312" size="1504" />
+			<output>
+				<port id="0" precision="FP32">
+					<dim>376</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="989" name="blocks.13.depthwise/node_conv2d_54/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+			<data auto_broadcast="numpy" />
+			<input>
+				<port id="0" precision="FP32">
+					<dim>376</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+					<dim>5</dim>
+					<dim>5</dim>
+				</port>
+				<port id="1" precision="FP32">
+					<dim>376</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+			</input>
+			<output>
+				<port id="2" precision="FP32">
+					<dim>376</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+					<dim>5</dim>
+					<dim>5</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="990" name="blocks.13.depthwise/node_conv2d_54/WithoutBiases" type="GroupConvolution" version="opset1">
+			<data strides="1, 1" pads_begin="2, 2" pads_end="2, 2" dilations="1, 1" auto_pad="explicit" />
+			<input>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>376</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+				<port id="1" precision="FP32">
+					<dim>376</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+					<dim>5</dim>
+					<dim>5</dim>
+				</port>
+			</input>
+			<output>
+				<port id="2" precision="FP32">
+					<dim>1</dim>
+					<dim>376</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="991" name="Reshape_1648" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 376, 1, 1" offset="853816" size="1504" />
+			<output>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>376</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="992" name="blocks.13.depthwise/node_conv2d_54" type="Add" version="opset1">
+			<data auto_broadcast="numpy" />
+			<input>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>376</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+				<port id="1" precision="FP32">
+					<dim>1</dim>
+					<dim>376</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+			</input>
+			<output>
+				<port id="2" precision="FP32" names="conv2d_54">
+					<dim>1</dim>
+					<dim>376</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="993" name="Maximum_1650" type="Maximum" version="opset1">
+			<data auto_broadcast="numpy" />
+			<input>
+				<port id="0" precision="FP32" />
+				<port id="1" precision="FP32">
+					<dim>1</dim>
+					<dim>376</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</input>
+			<output>
+				<port id="2" precision="FP32">
+					<dim>1</dim>
+					<dim>376</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="994" name="blocks.13/node_relu6_27" type="Minimum" version="opset1">
+			<data auto_broadcast="numpy" />
+			<input>
+				<port id="0" precision="FP32" />
+				<port id="1" precision="FP32">
+					<dim>1</dim>
+					<dim>376</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</input>
+			<output>
+				<port id="2" precision="FP32" names="relu6_27">
+					<dim>1</dim>
+					<dim>376</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="995" name="blocks.13/node_relu6_27/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="4" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="996" name="blocks.13/node_relu6_27/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="855320" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="997" name="blocks.13/node_relu6_27/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="4" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="998" name="blocks.13/node_relu6_27/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="855320" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="999" name="blocks.13/node_relu6_27/fq_output_0" type="FakeQuantize" version="opset1">
+			<data levels="256" auto_broadcast="numpy" />
+			<input>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>376</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+				<port id="1" precision="FP32" />
+				<port id="2" precision="FP32" />
+				<port id="3" precision="FP32" />
+				<port id="4" precision="FP32" />
+			</input>
+			<output>
+				<port id="5" precision="FP32">
+					<dim>1</dim>
+					<dim>376</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1000" name="Constant_337604" type="Const" version="opset1">
+			<data element_type="i8" shape="192, 376, 1, 1" offset="855324" size="72192" />
+			<output>
+				<port id="0" precision="I8">
+					<dim>192</dim>
+					<dim>376</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1001" name="Convert_337605" type="Convert" version="opset1">
+			<data destination_type="f32" />
+			<input>
+				<port id="0" precision="I8">
+					<dim>192</dim>
+					<dim>376</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+			</input>
+			<output>
+				<port id="1" precision="FP32">
+					<dim>192</dim>
+					<dim>376</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1002" name="Constant_337606" type="Const" version="opset1">
+			<data element_type="f32" shape="192, 1, 1, 1" offset="927516" size="768" />
+			<output>
+				<port id="0" precision="FP32">
+					<dim>192</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1003" name="blocks.13.project/node_conv2d_55/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+			<data auto_broadcast="numpy" />
+			<input>
+				<port id="0" precision="FP32">
+					<dim>192</dim>
+					<dim>376</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+				<port id="1" precision="FP32">
+					<dim>192</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+			</input>
+			<output>
+				<port id="2" precision="FP32">
+					<dim>192</dim>
+					<dim>376</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1004" name="blocks.13.project/node_conv2d_55/WithoutBiases" type="Convolution" version="opset1">
+			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
+			<input>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>376</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+				<port id="1" precision="FP32">
+					<dim>192</dim>
+					<dim>376</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+			</input>
+			<output>
+				<port id="2" precision="FP32">
+					<dim>1</dim>
+					<dim>192</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1005" name="Reshape_1664" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 192, 1, 1" offset="928284" size="768" />
+			<output>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>192</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1006" name="blocks.13.project/node_conv2d_55" type="Add" version="opset1">
+			<data auto_broadcast="numpy" />
+			<input>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>192</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+				<port id="1" precision="FP32">
+					<dim>1</dim>
+					<dim>192</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+			</input>
+			<output>
+				<port id="2" precision="FP32" names="conv2d_55">
+					<dim>1</dim>
+					<dim>192</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1007" name="blocks.13.project/node_conv2d_55/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="929052" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="1008" name="blocks.13.project/node_conv2d_55/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="929056" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="1009" name="blocks.13.project/node_conv2d_55/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="929052" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="1010" name="blocks.13.project/node_conv2d_55/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="929056" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="1011" name="blocks.13.project/node_conv2d_55/fq_output_0" type="FakeQuantize" version="opset1">
+			<data levels="256" auto_broadcast="numpy" />
+			<input>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>192</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+				<port id="1" precision="FP32" />
+				<port id="2" precision="FP32" />
+				<port id="3" precision="FP32" />
+				<port id="4" precision="FP32" />
+			</input>
+			<output>
+				<port id="5" precision="FP32">
+					<dim>1</dim>
+					<dim>192</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1012" name="blocks.13/node_add_26" type="Add" version="opset1">
+			<data auto_broadcast="numpy" />
+			<input>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>192</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+				<port id="1" precision="FP32">
+					<dim>1</dim>
+					<dim>192</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</input>
+			<output>
+				<port id="2" precision="FP32" names="add_26">
+					<dim>1</dim>
+					<dim>192</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1013" name="blocks.13/node_add_26/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="929060" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="1014" name="blocks.13/node_add_26/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="929064" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="1015" name="blocks.13/node_add_26/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="929060" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="1016" name="blocks.13/node_add_26/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="929064" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="1017" name="blocks.13/node_add_26/fq_output_0" type="FakeQuantize" version="opset1">
+			<data levels="256" auto_broadcast="numpy" />
+			<input>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>192</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+				<port id="1" precision="FP32" />
+				<port id="2" precision="FP32" />
+				<port id="3" precision="FP32" />
+				<port id="4" precision="FP32" />
+			</input>
+			<output>
+				<port id="5" precision="FP32">
+					<dim>1</dim>
+					<dim>192</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1018" name="Constant_337608" type="Const" version="opset1">
+			<data element_type="i8" shape="96, 192, 1, 1" offset="929068" size="18432" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>96</dim>
@@ -14542,7 +15264,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="973" name="Convert_325507" type="Convert" version="opset1">
+		<layer id="1019" name="Convert_337609" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -14561,8 +15283,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="974" name="Constant_325508" type="Const" version="opset1">
-			<data element_type="f32" shape="96, 1, 1, 1" offset="784636" size="384" />
+		<layer id="1020" name="Constant_337610" type="Const" version="opset1">
+			<data element_type="f32" shape="96, 1, 1, 1" offset="947500" size="384" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>96</dim>
@@ -14572,7 +15294,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="975" name="lateral.4.1/node_Conv_549/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="1021" name="lateral.4.1/node_Conv_561/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -14597,7 +15319,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="976" name="lateral.4.1/node_Conv_549/WithoutBiases" type="Convolution" version="opset1">
+		<layer id="1022" name="lateral.4.1/node_Conv_561/WithoutBiases" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -14622,8 +15344,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="977" name="Reshape_1636" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 96, 1, 1" offset="785020" size="384" />
+		<layer id="1023" name="Reshape_1735" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 96, 1, 1" offset="947884" size="384" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -14633,7 +15355,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="978" name="lateral.4.1/node_Conv_549" type="Add" version="opset1">
+		<layer id="1024" name="lateral.4.1/node_Conv_561" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -14658,31 +15380,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="979" name="lateral.4.1/node_Conv_549/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="785404" size="4" />
+		<layer id="1025" name="lateral.4.1/node_Conv_561/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="948268" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="980" name="lateral.4.1/node_Conv_549/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="785408" size="4" />
+		<layer id="1026" name="lateral.4.1/node_Conv_561/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="948272" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="981" name="lateral.4.1/node_Conv_549/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="785404" size="4" />
+		<layer id="1027" name="lateral.4.1/node_Conv_561/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="948268" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="982" name="lateral.4.1/node_Conv_549/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="785408" size="4" />
+		<layer id="1028" name="lateral.4.1/node_Conv_561/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="948272" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="983" name="lateral.4.1/node_Conv_549/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="1029" name="lateral.4.1/node_Conv_561/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -14705,7 +15427,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="984" name="/node_avg_pool2d_3" type="AvgPool" version="opset1">
+		<layer id="1030" name="/node_avg_pool2d_3" type="AvgPool" version="opset1">
 			<data kernel="8, 8" strides="8, 8" pads_begin="0, 0" pads_end="0, 0" exclude-pad="false" auto_pad="explicit" rounding_type="floor" />
 			<input>
 				<port id="0" precision="FP32">
@@ -14724,31 +15446,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="985" name="/node_avg_pool2d_3/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="1031" name="/node_avg_pool2d_3/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="4" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="986" name="/node_avg_pool2d_3/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="785412" size="4" />
+		<layer id="1032" name="/node_avg_pool2d_3/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="948276" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="987" name="/node_avg_pool2d_3/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="1033" name="/node_avg_pool2d_3/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="4" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="988" name="/node_avg_pool2d_3/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="785412" size="4" />
+		<layer id="1034" name="/node_avg_pool2d_3/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="948276" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="989" name="/node_avg_pool2d_3/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="1035" name="/node_avg_pool2d_3/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -14771,8 +15493,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="990" name="Constant_325510" type="Const" version="opset1">
-			<data element_type="i8" shape="96, 16, 1, 1" offset="785416" size="1536" />
+		<layer id="1036" name="Constant_337612" type="Const" version="opset1">
+			<data element_type="i8" shape="96, 16, 1, 1" offset="948280" size="1536" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>96</dim>
@@ -14782,7 +15504,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="991" name="Convert_325511" type="Convert" version="opset1">
+		<layer id="1037" name="Convert_337613" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -14801,8 +15523,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="992" name="Constant_325512" type="Const" version="opset1">
-			<data element_type="f32" shape="96, 1, 1, 1" offset="786952" size="384" />
+		<layer id="1038" name="Constant_337614" type="Const" version="opset1">
+			<data element_type="f32" shape="96, 1, 1, 1" offset="949816" size="384" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>96</dim>
@@ -14812,7 +15534,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="993" name="to_decoder.3/node_conv2d_64/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="1039" name="to_decoder.3/node_conv2d_67/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -14837,7 +15559,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="994" name="to_decoder.3/node_conv2d_64/WithoutBiases" type="Convolution" version="opset1">
+		<layer id="1040" name="to_decoder.3/node_conv2d_67/WithoutBiases" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -14862,8 +15584,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="995" name="Reshape_1707" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 96, 1, 1" offset="787336" size="384" />
+		<layer id="1041" name="Reshape_1806" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 96, 1, 1" offset="950200" size="384" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -14873,7 +15595,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="996" name="to_decoder.3/node_conv2d_64" type="Add" version="opset1">
+		<layer id="1042" name="to_decoder.3/node_conv2d_67" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -14890,7 +15612,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="conv2d_64">
+				<port id="2" precision="FP32" names="conv2d_67">
 					<dim>1</dim>
 					<dim>96</dim>
 					<dim>-1</dim>
@@ -14898,31 +15620,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="997" name="to_decoder.3/node_conv2d_64/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="787720" size="4" />
+		<layer id="1043" name="to_decoder.3/node_conv2d_67/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="950584" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="998" name="to_decoder.3/node_conv2d_64/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="787724" size="4" />
+		<layer id="1044" name="to_decoder.3/node_conv2d_67/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="950588" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="999" name="to_decoder.3/node_conv2d_64/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="787720" size="4" />
+		<layer id="1045" name="to_decoder.3/node_conv2d_67/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="950584" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1000" name="to_decoder.3/node_conv2d_64/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="787724" size="4" />
+		<layer id="1046" name="to_decoder.3/node_conv2d_67/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="950588" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1001" name="to_decoder.3/node_conv2d_64/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="1047" name="to_decoder.3/node_conv2d_67/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -14945,409 +15667,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1002" name="/node_add_32" type="Add" version="opset1">
-			<data auto_broadcast="numpy" />
-			<input>
-				<port id="0" precision="FP32">
-					<dim>1</dim>
-					<dim>96</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-				<port id="1" precision="FP32">
-					<dim>1</dim>
-					<dim>96</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-			</input>
-			<output>
-				<port id="2" precision="FP32" names="add_32">
-					<dim>1</dim>
-					<dim>96</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="1003" name="/node_add_32/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="787728" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="1004" name="/node_add_32/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="787732" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="1005" name="/node_add_32/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="787728" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="1006" name="/node_add_32/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="787732" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="1007" name="/node_add_32/fq_output_0" type="FakeQuantize" version="opset1">
-			<data levels="256" auto_broadcast="numpy" />
-			<input>
-				<port id="0" precision="FP32">
-					<dim>1</dim>
-					<dim>96</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-				<port id="1" precision="FP32" />
-				<port id="2" precision="FP32" />
-				<port id="3" precision="FP32" />
-				<port id="4" precision="FP32" />
-			</input>
-			<output>
-				<port id="5" precision="FP32">
-					<dim>1</dim>
-					<dim>96</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="1008" name="Constant_325514" type="Const" version="opset1">
-			<data element_type="i8" shape="64, 48, 3, 3" offset="787736" size="27648" />
-			<output>
-				<port id="0" precision="I8">
-					<dim>64</dim>
-					<dim>48</dim>
-					<dim>3</dim>
-					<dim>3</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="1009" name="Convert_325515" type="Convert" version="opset1">
-			<data destination_type="f32" />
-			<input>
-				<port id="0" precision="I8">
-					<dim>64</dim>
-					<dim>48</dim>
-					<dim>3</dim>
-					<dim>3</dim>
-				</port>
-			</input>
-			<output>
-				<port id="1" precision="FP32">
-					<dim>64</dim>
-					<dim>48</dim>
-					<dim>3</dim>
-					<dim>3</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="1010" name="Constant_325516" type="Const" version="opset1">
-			<data element_type="f32" shape="64, 1, 1, 1" offset="815384" size="256" />
-			<output>
-				<port id="0" precision="FP32">
-					<dim>64</dim>
-					<dim>1</dim>
-					<dim>1</dim>
-					<dim>1</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="1011" name="motion.3.1/node_Conv_537/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
-			<data auto_broadcast="numpy" />
-			<input>
-				<port id="0" precision="FP32">
-					<dim>64</dim>
-					<dim>48</dim>
-					<dim>3</dim>
-					<dim>3</dim>
-				</port>
-				<port id="1" precision="FP32">
-					<dim>64</dim>
-					<dim>1</dim>
-					<dim>1</dim>
-					<dim>1</dim>
-				</port>
-			</input>
-			<output>
-				<port id="2" precision="FP32">
-					<dim>64</dim>
-					<dim>48</dim>
-					<dim>3</dim>
-					<dim>3</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="1012" name="motion.3.1/node_Conv_537/WithoutBiases" type="Convolution" version="opset1">
-			<data strides="2, 2" dilations="1, 1" pads_begin="1, 1" pads_end="1, 1" auto_pad="explicit" />
-			<input>
-				<port id="0" precision="FP32">
-					<dim>1</dim>
-					<dim>48</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-				<port id="1" precision="FP32">
-					<dim>64</dim>
-					<dim>48</dim>
-					<dim>3</dim>
-					<dim>3</dim>
-				</port>
-			</input>
-			<output>
-				<port id="2" precision="FP32">
-					<dim>1</dim>
-					<dim>64</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="1013" name="Reshape_725" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 64, 1, 1" offset="815640" size="256" />
-			<output>
-				<port id="0" precision="FP32">
-					<dim>1</dim>
-					<dim>64</dim>
-					<dim>1</dim>
-					<dim>1</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="1014" name="motion.3.1/node_Conv_537" type="Add" version="opset1">
-			<data auto_broadcast="numpy" />
-			<input>
-				<port id="0" precision="FP32">
-					<dim>1</dim>
-					<dim>64</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-				<port id="1" precision="FP32">
-					<dim>1</dim>
-					<dim>64</dim>
-					<dim>1</dim>
-					<dim>1</dim>
-				</port>
-			</input>
-			<output>
-				<port id="2" precision="FP32" names="getitem_12">
-					<dim>1</dim>
-					<dim>64</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="1015" name="/node_relu_7" type="ReLU" version="opset1">
-			<input>
-				<port id="0" precision="FP32">
-					<dim>1</dim>
-					<dim>64</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-			</input>
-			<output>
-				<port id="1" precision="FP32" names="relu_7">
-					<dim>1</dim>
-					<dim>64</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="1016" name="/node_relu_7/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="4" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="1017" name="/node_relu_7/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="815896" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="1018" name="/node_relu_7/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="4" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="1019" name="/node_relu_7/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="815896" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="1020" name="/node_relu_7/fq_output_0" type="FakeQuantize" version="opset1">
-			<data levels="256" auto_broadcast="numpy" />
-			<input>
-				<port id="0" precision="FP32">
-					<dim>1</dim>
-					<dim>64</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-				<port id="1" precision="FP32" />
-				<port id="2" precision="FP32" />
-				<port id="3" precision="FP32" />
-				<port id="4" precision="FP32" />
-			</input>
-			<output>
-				<port id="5" precision="FP32">
-					<dim>1</dim>
-					<dim>64</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="1021" name="Constant_325518" type="Const" version="opset1">
-			<data element_type="i8" shape="96, 64, 1, 1" offset="815900" size="6144" />
-			<output>
-				<port id="0" precision="I8">
-					<dim>96</dim>
-					<dim>64</dim>
-					<dim>1</dim>
-					<dim>1</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="1022" name="Convert_325519" type="Convert" version="opset1">
-			<data destination_type="f32" />
-			<input>
-				<port id="0" precision="I8">
-					<dim>96</dim>
-					<dim>64</dim>
-					<dim>1</dim>
-					<dim>1</dim>
-				</port>
-			</input>
-			<output>
-				<port id="1" precision="FP32">
-					<dim>96</dim>
-					<dim>64</dim>
-					<dim>1</dim>
-					<dim>1</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="1023" name="Constant_325520" type="Const" version="opset1">
-			<data element_type="f32" shape="96, 1, 1, 1" offset="822044" size="384" />
-			<output>
-				<port id="0" precision="FP32">
-					<dim>96</dim>
-					<dim>1</dim>
-					<dim>1</dim>
-					<dim>1</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="1024" name="motion_to_decoder.3/node_Conv_553/fq_weights_1" type="Multiply" version="opset1">
-			<data auto_broadcast="numpy" />
-			<input>
-				<port id="0" precision="FP32">
-					<dim>96</dim>
-					<dim>64</dim>
-					<dim>1</dim>
-					<dim>1</dim>
-				</port>
-				<port id="1" precision="FP32">
-					<dim>96</dim>
-					<dim>1</dim>
-					<dim>1</dim>
-					<dim>1</dim>
-				</port>
-			</input>
-			<output>
-				<port id="2" precision="FP32">
-					<dim>96</dim>
-					<dim>64</dim>
-					<dim>1</dim>
-					<dim>1</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="1025" name="motion_to_decoder.3/node_Conv_553" type="Convolution" version="opset1">
-			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
-			<input>
-				<port id="0" precision="FP32">
-					<dim>1</dim>
-					<dim>64</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-				<port id="1" precision="FP32">
-					<dim>96</dim>
-					<dim>64</dim>
-					<dim>1</dim>
-					<dim>1</dim>
-				</port>
-			</input>
-			<output>
-				<port id="2" precision="FP32" names="conv2d_65">
-					<dim>1</dim>
-					<dim>96</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="1026" name="motion_to_decoder.3/node_Conv_553/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="822428" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="1027" name="motion_to_decoder.3/node_Conv_553/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="822432" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="1028" name="motion_to_decoder.3/node_Conv_553/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="822428" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="1029" name="motion_to_decoder.3/node_Conv_553/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="822432" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="1030" name="motion_to_decoder.3/node_Conv_553/fq_output_0" type="FakeQuantize" version="opset1">
-			<data levels="256" auto_broadcast="numpy" />
-			<input>
-				<port id="0" precision="FP32">
-					<dim>1</dim>
-					<dim>96</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-				<port id="1" precision="FP32" />
-				<port id="2" precision="FP32" />
-				<port id="3" precision="FP32" />
-				<port id="4" precision="FP32" />
-			</input>
-			<output>
-				<port id="5" precision="FP32">
-					<dim>1</dim>
-					<dim>96</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="1031" name="/node_add_33" type="Add" version="opset1">
+		<layer id="1048" name="/node_add_33" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -15372,49 +15692,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1032" name="/node_relu_8" type="ReLU" version="opset1">
-			<input>
-				<port id="0" precision="FP32">
-					<dim>1</dim>
-					<dim>96</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-			</input>
-			<output>
-				<port id="1" precision="FP32" names="relu_8">
-					<dim>1</dim>
-					<dim>96</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="1033" name="/node_relu_8/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="4" size="4" />
+		<layer id="1049" name="/node_add_33/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="950592" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1034" name="/node_relu_8/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="822436" size="4" />
+		<layer id="1050" name="/node_add_33/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="950596" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1035" name="/node_relu_8/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="4" size="4" />
+		<layer id="1051" name="/node_add_33/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="950592" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1036" name="/node_relu_8/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="822436" size="4" />
+		<layer id="1052" name="/node_add_33/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="950596" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1037" name="/node_relu_8/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="1053" name="/node_add_33/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -15437,8 +15739,428 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1038" name="Constant_325522" type="Const" version="opset1">
-			<data element_type="i8" shape="96, 96, 3, 3" offset="822440" size="82944" />
+		<layer id="1054" name="Constant_337616" type="Const" version="opset1">
+			<data element_type="i8" shape="64, 48, 3, 3" offset="950600" size="27648" />
+			<output>
+				<port id="0" precision="I8">
+					<dim>64</dim>
+					<dim>48</dim>
+					<dim>3</dim>
+					<dim>3</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1055" name="Convert_337617" type="Convert" version="opset1">
+			<data destination_type="f32" />
+			<input>
+				<port id="0" precision="I8">
+					<dim>64</dim>
+					<dim>48</dim>
+					<dim>3</dim>
+					<dim>3</dim>
+				</port>
+			</input>
+			<output>
+				<port id="1" precision="FP32">
+					<dim>64</dim>
+					<dim>48</dim>
+					<dim>3</dim>
+					<dim>3</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1056" name="Constant_337618" type="Const" version="opset1">
+			<data element_type="f32" shape="64, 1, 1, 1" offset="978248" size="256" />
+			<output>
+				<port id="0" precision="FP32">
+					<dim>64</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1057" name="motion.3.1/node_Conv_549/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+			<data auto_broadcast="numpy" />
+			<input>
+				<port id="0" precision="FP32">
+					<dim>64</dim>
+					<dim>48</dim>
+					<dim>3</dim>
+					<dim>3</dim>
+				</port>
+				<port id="1" precision="FP32">
+					<dim>64</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+			</input>
+			<output>
+				<port id="2" precision="FP32">
+					<dim>64</dim>
+					<dim>48</dim>
+					<dim>3</dim>
+					<dim>3</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1058" name="motion.3.1/node_Conv_549/WithoutBiases" type="Convolution" version="opset1">
+			<data strides="2, 2" dilations="1, 1" pads_begin="1, 1" pads_end="1, 1" auto_pad="explicit" />
+			<input>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>48</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+				<port id="1" precision="FP32">
+					<dim>64</dim>
+					<dim>48</dim>
+					<dim>3</dim>
+					<dim>3</dim>
+				</port>
+			</input>
+			<output>
+				<port id="2" precision="FP32">
+					<dim>1</dim>
+					<dim>64</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1059" name="Reshape_731" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 64, 1, 1" offset="978504" size="256" />
+			<output>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>64</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1060" name="motion.3.1/node_Conv_549" type="Add" version="opset1">
+			<data auto_broadcast="numpy" />
+			<input>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>64</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+				<port id="1" precision="FP32">
+					<dim>1</dim>
+					<dim>64</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+			</input>
+			<output>
+				<port id="2" precision="FP32" names="getitem_12">
+					<dim>1</dim>
+					<dim>64</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1061" name="/node_relu_7" type="ReLU" version="opset1">
+			<input>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>64</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</input>
+			<output>
+				<port id="1" precision="FP32" names="relu_7">
+					<dim>1</dim>
+					<dim>64</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1062" name="/node_relu_7/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="4" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="1063" name="/node_relu_7/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="978760" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="1064" name="/node_relu_7/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="4" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="1065" name="/node_relu_7/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="978760" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="1066" name="/node_relu_7/fq_output_0" type="FakeQuantize" version="opset1">
+			<data levels="256" auto_broadcast="numpy" />
+			<input>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>64</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+				<port id="1" precision="FP32" />
+				<port id="2" precision="FP32" />
+				<port id="3" precision="FP32" />
+				<port id="4" precision="FP32" />
+			</input>
+			<output>
+				<port id="5" precision="FP32">
+					<dim>1</dim>
+					<dim>64</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1067" name="Constant_337620" type="Const" version="opset1">
+			<data element_type="i8" shape="96, 64, 1, 1" offset="978764" size="6144" />
+			<output>
+				<port id="0" precision="I8">
+					<dim>96</dim>
+					<dim>64</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1068" name="Convert_337621" type="Convert" version="opset1">
+			<data destination_type="f32" />
+			<input>
+				<port id="0" precision="I8">
+					<dim>96</dim>
+					<dim>64</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+			</input>
+			<output>
+				<port id="1" precision="FP32">
+					<dim>96</dim>
+					<dim>64</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1069" name="Constant_337622" type="Const" version="opset1">
+			<data element_type="f32" shape="96, 1, 1, 1" offset="984908" size="384" />
+			<output>
+				<port id="0" precision="FP32">
+					<dim>96</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1070" name="motion_to_decoder.3/node_Conv_565/fq_weights_1" type="Multiply" version="opset1">
+			<data auto_broadcast="numpy" />
+			<input>
+				<port id="0" precision="FP32">
+					<dim>96</dim>
+					<dim>64</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+				<port id="1" precision="FP32">
+					<dim>96</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+			</input>
+			<output>
+				<port id="2" precision="FP32">
+					<dim>96</dim>
+					<dim>64</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1071" name="motion_to_decoder.3/node_Conv_565" type="Convolution" version="opset1">
+			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
+			<input>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>64</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+				<port id="1" precision="FP32">
+					<dim>96</dim>
+					<dim>64</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+			</input>
+			<output>
+				<port id="2" precision="FP32" names="conv2d_68">
+					<dim>1</dim>
+					<dim>96</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1072" name="motion_to_decoder.3/node_Conv_565/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="985292" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="1073" name="motion_to_decoder.3/node_Conv_565/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="985296" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="1074" name="motion_to_decoder.3/node_Conv_565/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="985292" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="1075" name="motion_to_decoder.3/node_Conv_565/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="985296" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="1076" name="motion_to_decoder.3/node_Conv_565/fq_output_0" type="FakeQuantize" version="opset1">
+			<data levels="256" auto_broadcast="numpy" />
+			<input>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>96</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+				<port id="1" precision="FP32" />
+				<port id="2" precision="FP32" />
+				<port id="3" precision="FP32" />
+				<port id="4" precision="FP32" />
+			</input>
+			<output>
+				<port id="5" precision="FP32">
+					<dim>1</dim>
+					<dim>96</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1077" name="/node_add_34" type="Add" version="opset1">
+			<data auto_broadcast="numpy" />
+			<input>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>96</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+				<port id="1" precision="FP32">
+					<dim>1</dim>
+					<dim>96</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</input>
+			<output>
+				<port id="2" precision="FP32" names="add_34">
+					<dim>1</dim>
+					<dim>96</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1078" name="/node_relu_8" type="ReLU" version="opset1">
+			<input>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>96</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</input>
+			<output>
+				<port id="1" precision="FP32" names="relu_8">
+					<dim>1</dim>
+					<dim>96</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1079" name="/node_relu_8/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="4" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="1080" name="/node_relu_8/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="985300" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="1081" name="/node_relu_8/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="4" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="1082" name="/node_relu_8/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="985300" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="1083" name="/node_relu_8/fq_output_0" type="FakeQuantize" version="opset1">
+			<data levels="256" auto_broadcast="numpy" />
+			<input>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>96</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+				<port id="1" precision="FP32" />
+				<port id="2" precision="FP32" />
+				<port id="3" precision="FP32" />
+				<port id="4" precision="FP32" />
+			</input>
+			<output>
+				<port id="5" precision="FP32">
+					<dim>1</dim>
+					<dim>96</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1084" name="Constant_337624" type="Const" version="opset1">
+			<data element_type="i8" shape="96, 96, 3, 3" offset="985304" size="82944" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>96</dim>
@@ -15448,7 +16170,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1039" name="Convert_325523" type="Convert" version="opset1">
+		<layer id="1085" name="Convert_337625" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -15467,8 +16189,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1040" name="Constant_325524" type="Const" version="opset1">
-			<data element_type="f32" shape="96, 1, 1, 1" offset="905384" size="384" />
+		<layer id="1086" name="Constant_337626" type="Const" version="opset1">
+			<data element_type="f32" shape="96, 1, 1, 1" offset="1068248" size="384" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>96</dim>
@@ -15478,7 +16200,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1041" name="mix.4.1/node_Conv_555/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="1087" name="mix.4.1/node_Conv_567/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -15503,7 +16225,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1042" name="mix.4.1/node_Conv_555/WithoutBiases" type="Convolution" version="opset1">
+		<layer id="1088" name="mix.4.1/node_Conv_567/WithoutBiases" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="1, 1" pads_end="1, 1" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -15528,8 +16250,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1043" name="Reshape_1726" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 96, 1, 1" offset="905768" size="384" />
+		<layer id="1089" name="Reshape_1825" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 96, 1, 1" offset="1068632" size="384" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -15539,7 +16261,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1044" name="mix.4.1/node_Conv_555" type="Add" version="opset1">
+		<layer id="1090" name="mix.4.1/node_Conv_567" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -15564,7 +16286,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1045" name="/node_relu_9" type="ReLU" version="opset1">
+		<layer id="1091" name="/node_relu_9" type="ReLU" version="opset1">
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -15582,31 +16304,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1046" name="/node_relu_9/fq_output_0/input_low" type="Const" version="opset1">
+		<layer id="1092" name="/node_relu_9/fq_output_0/input_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="4" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1047" name="/node_relu_9/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="906152" size="4" />
+		<layer id="1093" name="/node_relu_9/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="1069016" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1048" name="/node_relu_9/fq_output_0/output_low" type="Const" version="opset1">
+		<layer id="1094" name="/node_relu_9/fq_output_0/output_low" type="Const" version="opset1">
 			<data element_type="f32" shape="" offset="4" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1049" name="/node_relu_9/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="906152" size="4" />
+		<layer id="1095" name="/node_relu_9/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="1069016" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1050" name="/node_relu_9/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="1096" name="/node_relu_9/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -15629,8 +16351,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1051" name="Constant_325526" type="Const" version="opset1">
-			<data element_type="i8" shape="64, 96, 1, 1" offset="906156" size="6144" />
+		<layer id="1097" name="Constant_337628" type="Const" version="opset1">
+			<data element_type="i8" shape="64, 96, 1, 1" offset="1069020" size="6144" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>64</dim>
@@ -15640,7 +16362,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1052" name="Convert_325527" type="Convert" version="opset1">
+		<layer id="1098" name="Convert_337629" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -15659,8 +16381,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1053" name="Constant_325528" type="Const" version="opset1">
-			<data element_type="f32" shape="64, 1, 1, 1" offset="912300" size="256" />
+		<layer id="1099" name="Constant_337630" type="Const" version="opset1">
+			<data element_type="f32" shape="64, 1, 1, 1" offset="1075164" size="256" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>64</dim>
@@ -15670,7 +16392,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1054" name="narrow.3.1/node_Conv_557/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="1100" name="narrow.3.1/node_Conv_569/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -15695,7 +16417,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1055" name="narrow.3.1/node_Conv_557/WithoutBiases" type="Convolution" version="opset1">
+		<layer id="1101" name="narrow.3.1/node_Conv_569/WithoutBiases" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -15720,8 +16442,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1056" name="Reshape_1741" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 64, 1, 1" offset="912556" size="256" />
+		<layer id="1102" name="Reshape_1840" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 64, 1, 1" offset="1075420" size="256" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -15731,7 +16453,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1057" name="narrow.3.1/node_Conv_557" type="Add" version="opset1">
+		<layer id="1103" name="narrow.3.1/node_Conv_569" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -15756,31 +16478,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1058" name="narrow.3.1/node_Conv_557/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="912812" size="4" />
+		<layer id="1104" name="narrow.3.1/node_Conv_569/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="1075676" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1059" name="narrow.3.1/node_Conv_557/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="912816" size="4" />
+		<layer id="1105" name="narrow.3.1/node_Conv_569/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="1075680" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1060" name="narrow.3.1/node_Conv_557/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="912812" size="4" />
+		<layer id="1106" name="narrow.3.1/node_Conv_569/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="1075676" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1061" name="narrow.3.1/node_Conv_557/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="912816" size="4" />
+		<layer id="1107" name="narrow.3.1/node_Conv_569/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="1075680" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1062" name="narrow.3.1/node_Conv_557/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="1108" name="narrow.3.1/node_Conv_569/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -15803,15 +16525,15 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1063" name="val_297" type="Const" version="opset1">
-			<data element_type="f32" shape="4" offset="912820" size="16" />
+		<layer id="1109" name="val_305" type="Const" version="opset1">
+			<data element_type="f32" shape="4" offset="1075684" size="16" />
 			<output>
-				<port id="0" precision="FP32" names="val_297">
+				<port id="0" precision="FP32" names="val_305">
 					<dim>4</dim>
 				</port>
 			</output>
 		</layer>
-		<layer id="1064" name="/node_upsample_bilinear2d" type="Interpolate" version="opset11">
+		<layer id="1110" name="/node_upsample_bilinear2d" type="Interpolate" version="opset11">
 			<data mode="linear_onnx" shape_calculation_mode="scales" coordinate_transformation_mode="half_pixel" nearest_mode="floor" antialias="false" pads_begin="0, 0, 0, 0" pads_end="0, 0, 0, 0" cube_coeff="-0.75" />
 			<input>
 				<port id="0" precision="FP32">
@@ -15833,31 +16555,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1065" name="/node_upsample_bilinear2d/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="912836" size="4" />
+		<layer id="1111" name="/node_upsample_bilinear2d/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="1075700" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1066" name="/node_upsample_bilinear2d/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="912840" size="4" />
+		<layer id="1112" name="/node_upsample_bilinear2d/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="1075704" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1067" name="/node_upsample_bilinear2d/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="912836" size="4" />
+		<layer id="1113" name="/node_upsample_bilinear2d/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="1075700" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1068" name="/node_upsample_bilinear2d/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="912840" size="4" />
+		<layer id="1114" name="/node_upsample_bilinear2d/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="1075704" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1069" name="/node_upsample_bilinear2d/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="1115" name="/node_upsample_bilinear2d/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -15880,318 +16602,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1070" name="/node_add_34" type="Add" version="opset1">
-			<data auto_broadcast="numpy" />
-			<input>
-				<port id="0" precision="FP32">
-					<dim>1</dim>
-					<dim>64</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-				<port id="1" precision="FP32">
-					<dim>1</dim>
-					<dim>64</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-			</input>
-			<output>
-				<port id="2" precision="FP32" names="add_34">
-					<dim>1</dim>
-					<dim>64</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="1071" name="/node_add_35/fq_input_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="912844" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="1072" name="/node_add_35/fq_input_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="912848" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="1073" name="/node_add_35/fq_input_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="912844" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="1074" name="/node_add_35/fq_input_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="912848" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="1075" name="/node_add_35/fq_input_0" type="FakeQuantize" version="opset1">
-			<data levels="256" auto_broadcast="numpy" />
-			<input>
-				<port id="0" precision="FP32">
-					<dim>1</dim>
-					<dim>64</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-				<port id="1" precision="FP32" />
-				<port id="2" precision="FP32" />
-				<port id="3" precision="FP32" />
-				<port id="4" precision="FP32" />
-			</input>
-			<output>
-				<port id="5" precision="FP32">
-					<dim>1</dim>
-					<dim>64</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="1076" name="/node_relu_10" type="ReLU" version="opset1">
-			<input>
-				<port id="0" precision="FP32">
-					<dim>1</dim>
-					<dim>64</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-			</input>
-			<output>
-				<port id="1" precision="FP32" names="relu_10">
-					<dim>1</dim>
-					<dim>64</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="1077" name="/node_relu_10/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="4" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="1078" name="/node_relu_10/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="912852" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="1079" name="/node_relu_10/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="4" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="1080" name="/node_relu_10/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="912852" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="1081" name="/node_relu_10/fq_output_0" type="FakeQuantize" version="opset1">
-			<data levels="256" auto_broadcast="numpy" />
-			<input>
-				<port id="0" precision="FP32">
-					<dim>1</dim>
-					<dim>64</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-				<port id="1" precision="FP32" />
-				<port id="2" precision="FP32" />
-				<port id="3" precision="FP32" />
-				<port id="4" precision="FP32" />
-			</input>
-			<output>
-				<port id="5" precision="FP32">
-					<dim>1</dim>
-					<dim>64</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="1082" name="Constant_325530" type="Const" version="opset1">
-			<data element_type="i8" shape="64, 64, 3, 3" offset="912856" size="36864" />
-			<output>
-				<port id="0" precision="I8">
-					<dim>64</dim>
-					<dim>64</dim>
-					<dim>3</dim>
-					<dim>3</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="1083" name="Convert_325531" type="Convert" version="opset1">
-			<data destination_type="f32" />
-			<input>
-				<port id="0" precision="I8">
-					<dim>64</dim>
-					<dim>64</dim>
-					<dim>3</dim>
-					<dim>3</dim>
-				</port>
-			</input>
-			<output>
-				<port id="1" precision="FP32">
-					<dim>64</dim>
-					<dim>64</dim>
-					<dim>3</dim>
-					<dim>3</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="1084" name="Constant_325532" type="Const" version="opset1">
-			<data element_type="f32" shape="64, 1, 1, 1" offset="949720" size="256" />
-			<output>
-				<port id="0" precision="FP32">
-					<dim>64</dim>
-					<dim>1</dim>
-					<dim>1</dim>
-					<dim>1</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="1085" name="mix.3.1/node_Conv_559/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
-			<data auto_broadcast="numpy" />
-			<input>
-				<port id="0" precision="FP32">
-					<dim>64</dim>
-					<dim>64</dim>
-					<dim>3</dim>
-					<dim>3</dim>
-				</port>
-				<port id="1" precision="FP32">
-					<dim>64</dim>
-					<dim>1</dim>
-					<dim>1</dim>
-					<dim>1</dim>
-				</port>
-			</input>
-			<output>
-				<port id="2" precision="FP32">
-					<dim>64</dim>
-					<dim>64</dim>
-					<dim>3</dim>
-					<dim>3</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="1086" name="mix.3.1/node_Conv_559/WithoutBiases" type="Convolution" version="opset1">
-			<data strides="1, 1" dilations="1, 1" pads_begin="1, 1" pads_end="1, 1" auto_pad="explicit" />
-			<input>
-				<port id="0" precision="FP32">
-					<dim>1</dim>
-					<dim>64</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-				<port id="1" precision="FP32">
-					<dim>64</dim>
-					<dim>64</dim>
-					<dim>3</dim>
-					<dim>3</dim>
-				</port>
-			</input>
-			<output>
-				<port id="2" precision="FP32">
-					<dim>1</dim>
-					<dim>64</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="1087" name="Reshape_1760" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 64, 1, 1" offset="949976" size="256" />
-			<output>
-				<port id="0" precision="FP32">
-					<dim>1</dim>
-					<dim>64</dim>
-					<dim>1</dim>
-					<dim>1</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="1088" name="mix.3.1/node_Conv_559" type="Add" version="opset1">
-			<data auto_broadcast="numpy" />
-			<input>
-				<port id="0" precision="FP32">
-					<dim>1</dim>
-					<dim>64</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-				<port id="1" precision="FP32">
-					<dim>1</dim>
-					<dim>64</dim>
-					<dim>1</dim>
-					<dim>1</dim>
-				</port>
-			</input>
-			<output>
-				<port id="2" precision="FP32" names="getitem_36">
-					<dim>1</dim>
-					<dim>64</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="1089" name="mix.3.1/node_Conv_559/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="950232" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="1090" name="mix.3.1/node_Conv_559/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="950236" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="1091" name="mix.3.1/node_Conv_559/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="950232" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="1092" name="mix.3.1/node_Conv_559/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="950236" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="1093" name="mix.3.1/node_Conv_559/fq_output_0" type="FakeQuantize" version="opset1">
-			<data levels="256" auto_broadcast="numpy" />
-			<input>
-				<port id="0" precision="FP32">
-					<dim>1</dim>
-					<dim>64</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-				<port id="1" precision="FP32" />
-				<port id="2" precision="FP32" />
-				<port id="3" precision="FP32" />
-				<port id="4" precision="FP32" />
-			</input>
-			<output>
-				<port id="5" precision="FP32">
-					<dim>1</dim>
-					<dim>64</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="1094" name="/node_add_35" type="Add" version="opset1">
+		<layer id="1116" name="/node_add_35" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -16216,49 +16627,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1095" name="/node_relu_11" type="ReLU" version="opset1">
-			<input>
-				<port id="0" precision="FP32">
-					<dim>1</dim>
-					<dim>64</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-			</input>
-			<output>
-				<port id="1" precision="FP32" names="relu_11">
-					<dim>1</dim>
-					<dim>64</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="1096" name="/node_relu_11/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="4" size="4" />
+		<layer id="1117" name="/node_add_36/fq_input_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="1075708" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1097" name="/node_relu_11/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="950240" size="4" />
+		<layer id="1118" name="/node_add_36/fq_input_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="1075712" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1098" name="/node_relu_11/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="4" size="4" />
+		<layer id="1119" name="/node_add_36/fq_input_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="1075708" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1099" name="/node_relu_11/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="950240" size="4" />
+		<layer id="1120" name="/node_add_36/fq_input_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="1075712" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1100" name="/node_relu_11/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="1121" name="/node_add_36/fq_input_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -16281,8 +16674,337 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1101" name="Constant_325534" type="Const" version="opset1">
-			<data element_type="i8" shape="48, 64, 1, 1" offset="950244" size="3072" />
+		<layer id="1122" name="/node_relu_10" type="ReLU" version="opset1">
+			<input>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>64</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</input>
+			<output>
+				<port id="1" precision="FP32" names="relu_10">
+					<dim>1</dim>
+					<dim>64</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1123" name="/node_relu_10/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="4" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="1124" name="/node_relu_10/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="1075712" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="1125" name="/node_relu_10/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="4" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="1126" name="/node_relu_10/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="1075712" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="1127" name="/node_relu_10/fq_output_0" type="FakeQuantize" version="opset1">
+			<data levels="256" auto_broadcast="numpy" />
+			<input>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>64</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+				<port id="1" precision="FP32" />
+				<port id="2" precision="FP32" />
+				<port id="3" precision="FP32" />
+				<port id="4" precision="FP32" />
+			</input>
+			<output>
+				<port id="5" precision="FP32">
+					<dim>1</dim>
+					<dim>64</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1128" name="Constant_337632" type="Const" version="opset1">
+			<data element_type="i8" shape="64, 64, 3, 3" offset="1075716" size="36864" />
+			<output>
+				<port id="0" precision="I8">
+					<dim>64</dim>
+					<dim>64</dim>
+					<dim>3</dim>
+					<dim>3</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1129" name="Convert_337633" type="Convert" version="opset1">
+			<data destination_type="f32" />
+			<input>
+				<port id="0" precision="I8">
+					<dim>64</dim>
+					<dim>64</dim>
+					<dim>3</dim>
+					<dim>3</dim>
+				</port>
+			</input>
+			<output>
+				<port id="1" precision="FP32">
+					<dim>64</dim>
+					<dim>64</dim>
+					<dim>3</dim>
+					<dim>3</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1130" name="Constant_337634" type="Const" version="opset1">
+			<data element_type="f32" shape="64, 1, 1, 1" offset="1112580" size="256" />
+			<output>
+				<port id="0" precision="FP32">
+					<dim>64</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1131" name="mix.3.1/node_Conv_571/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+			<data auto_broadcast="numpy" />
+			<input>
+				<port id="0" precision="FP32">
+					<dim>64</dim>
+					<dim>64</dim>
+					<dim>3</dim>
+					<dim>3</dim>
+				</port>
+				<port id="1" precision="FP32">
+					<dim>64</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+			</input>
+			<output>
+				<port id="2" precision="FP32">
+					<dim>64</dim>
+					<dim>64</dim>
+					<dim>3</dim>
+					<dim>3</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1132" name="mix.3.1/node_Conv_571/WithoutBiases" type="Convolution" version="opset1">
+			<data strides="1, 1" dilations="1, 1" pads_begin="1, 1" pads_end="1, 1" auto_pad="explicit" />
+			<input>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>64</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+				<port id="1" precision="FP32">
+					<dim>64</dim>
+					<dim>64</dim>
+					<dim>3</dim>
+					<dim>3</dim>
+				</port>
+			</input>
+			<output>
+				<port id="2" precision="FP32">
+					<dim>1</dim>
+					<dim>64</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1133" name="Reshape_1859" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 64, 1, 1" offset="1112836" size="256" />
+			<output>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>64</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1134" name="mix.3.1/node_Conv_571" type="Add" version="opset1">
+			<data auto_broadcast="numpy" />
+			<input>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>64</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+				<port id="1" precision="FP32">
+					<dim>1</dim>
+					<dim>64</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+			</input>
+			<output>
+				<port id="2" precision="FP32" names="getitem_36">
+					<dim>1</dim>
+					<dim>64</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1135" name="mix.3.1/node_Conv_571/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="1113092" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="1136" name="mix.3.1/node_Conv_571/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="1113096" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="1137" name="mix.3.1/node_Conv_571/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="1113092" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="1138" name="mix.3.1/node_Conv_571/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="1113096" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="1139" name="mix.3.1/node_Conv_571/fq_output_0" type="FakeQuantize" version="opset1">
+			<data levels="256" auto_broadcast="numpy" />
+			<input>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>64</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+				<port id="1" precision="FP32" />
+				<port id="2" precision="FP32" />
+				<port id="3" precision="FP32" />
+				<port id="4" precision="FP32" />
+			</input>
+			<output>
+				<port id="5" precision="FP32">
+					<dim>1</dim>
+					<dim>64</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1140" name="/node_add_36" type="Add" version="opset1">
+			<data auto_broadcast="numpy" />
+			<input>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>64</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+				<port id="1" precision="FP32">
+					<dim>1</dim>
+					<dim>64</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</input>
+			<output>
+				<port id="2" precision="FP32" names="add_36">
+					<dim>1</dim>
+					<dim>64</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1141" name="/node_relu_11" type="ReLU" version="opset1">
+			<input>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>64</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</input>
+			<output>
+				<port id="1" precision="FP32" names="relu_11">
+					<dim>1</dim>
+					<dim>64</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1142" name="/node_relu_11/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="4" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="1143" name="/node_relu_11/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="1113100" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="1144" name="/node_relu_11/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="4" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="1145" name="/node_relu_11/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="1113100" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="1146" name="/node_relu_11/fq_output_0" type="FakeQuantize" version="opset1">
+			<data levels="256" auto_broadcast="numpy" />
+			<input>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>64</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+				<port id="1" precision="FP32" />
+				<port id="2" precision="FP32" />
+				<port id="3" precision="FP32" />
+				<port id="4" precision="FP32" />
+			</input>
+			<output>
+				<port id="5" precision="FP32">
+					<dim>1</dim>
+					<dim>64</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1147" name="Constant_337636" type="Const" version="opset1">
+			<data element_type="i8" shape="48, 64, 1, 1" offset="1113104" size="3072" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>48</dim>
@@ -16292,7 +17014,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1102" name="Convert_325535" type="Convert" version="opset1">
+		<layer id="1148" name="Convert_337637" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -16311,8 +17033,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1103" name="Constant_325536" type="Const" version="opset1">
-			<data element_type="f32" shape="48, 1, 1, 1" offset="953316" size="192" />
+		<layer id="1149" name="Constant_337638" type="Const" version="opset1">
+			<data element_type="f32" shape="48, 1, 1, 1" offset="1116176" size="192" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>48</dim>
@@ -16322,7 +17044,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1104" name="narrow.2.1/node_Conv_561/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="1150" name="narrow.2.1/node_Conv_573/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -16347,7 +17069,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1105" name="narrow.2.1/node_Conv_561/WithoutBiases" type="Convolution" version="opset1">
+		<layer id="1151" name="narrow.2.1/node_Conv_573/WithoutBiases" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -16372,8 +17094,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1106" name="Reshape_1776" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 48, 1, 1" offset="953508" size="192" />
+		<layer id="1152" name="Reshape_1875" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 48, 1, 1" offset="1116368" size="192" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -16383,7 +17105,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1107" name="narrow.2.1/node_Conv_561" type="Add" version="opset1">
+		<layer id="1153" name="narrow.2.1/node_Conv_573" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -16408,31 +17130,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1108" name="narrow.2.1/node_Conv_561/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="953700" size="4" />
+		<layer id="1154" name="narrow.2.1/node_Conv_573/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="1116560" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1109" name="narrow.2.1/node_Conv_561/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="953704" size="4" />
+		<layer id="1155" name="narrow.2.1/node_Conv_573/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="1116564" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1110" name="narrow.2.1/node_Conv_561/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="953700" size="4" />
+		<layer id="1156" name="narrow.2.1/node_Conv_573/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="1116560" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1111" name="narrow.2.1/node_Conv_561/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="953704" size="4" />
+		<layer id="1157" name="narrow.2.1/node_Conv_573/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="1116564" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1112" name="narrow.2.1/node_Conv_561/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="1158" name="narrow.2.1/node_Conv_573/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -16455,7 +17177,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1113" name="/node_upsample_bilinear2d_1" type="Interpolate" version="opset11">
+		<layer id="1159" name="/node_upsample_bilinear2d_1" type="Interpolate" version="opset11">
 			<data mode="linear_onnx" shape_calculation_mode="scales" coordinate_transformation_mode="half_pixel" nearest_mode="floor" antialias="false" pads_begin="0, 0, 0, 0" pads_end="0, 0, 0, 0" cube_coeff="-0.75" />
 			<input>
 				<port id="0" precision="FP32">
@@ -16477,31 +17199,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1114" name="/node_upsample_bilinear2d_1/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="953708" size="4" />
+		<layer id="1160" name="/node_upsample_bilinear2d_1/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="1116568" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1115" name="/node_upsample_bilinear2d_1/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="953712" size="4" />
+		<layer id="1161" name="/node_upsample_bilinear2d_1/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="1116572" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1116" name="/node_upsample_bilinear2d_1/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="953708" size="4" />
+		<layer id="1162" name="/node_upsample_bilinear2d_1/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="1116568" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1117" name="/node_upsample_bilinear2d_1/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="953712" size="4" />
+		<layer id="1163" name="/node_upsample_bilinear2d_1/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="1116572" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1118" name="/node_upsample_bilinear2d_1/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="1164" name="/node_upsample_bilinear2d_1/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -16524,318 +17246,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1119" name="/node_add_36" type="Add" version="opset1">
-			<data auto_broadcast="numpy" />
-			<input>
-				<port id="0" precision="FP32">
-					<dim>1</dim>
-					<dim>48</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-				<port id="1" precision="FP32">
-					<dim>1</dim>
-					<dim>48</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-			</input>
-			<output>
-				<port id="2" precision="FP32" names="add_36">
-					<dim>1</dim>
-					<dim>48</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="1120" name="/node_add_37/fq_input_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="953716" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="1121" name="/node_add_37/fq_input_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="953720" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="1122" name="/node_add_37/fq_input_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="953716" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="1123" name="/node_add_37/fq_input_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="953720" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="1124" name="/node_add_37/fq_input_0" type="FakeQuantize" version="opset1">
-			<data levels="256" auto_broadcast="numpy" />
-			<input>
-				<port id="0" precision="FP32">
-					<dim>1</dim>
-					<dim>48</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-				<port id="1" precision="FP32" />
-				<port id="2" precision="FP32" />
-				<port id="3" precision="FP32" />
-				<port id="4" precision="FP32" />
-			</input>
-			<output>
-				<port id="5" precision="FP32">
-					<dim>1</dim>
-					<dim>48</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="1125" name="/node_relu_12" type="ReLU" version="opset1">
-			<input>
-				<port id="0" precision="FP32">
-					<dim>1</dim>
-					<dim>48</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-			</input>
-			<output>
-				<port id="1" precision="FP32" names="relu_12">
-					<dim>1</dim>
-					<dim>48</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="1126" name="/node_relu_12/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="4" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="1127" name="/node_relu_12/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="953724" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="1128" name="/node_relu_12/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="4" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="1129" name="/node_relu_12/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="953724" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="1130" name="/node_relu_12/fq_output_0" type="FakeQuantize" version="opset1">
-			<data levels="256" auto_broadcast="numpy" />
-			<input>
-				<port id="0" precision="FP32">
-					<dim>1</dim>
-					<dim>48</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-				<port id="1" precision="FP32" />
-				<port id="2" precision="FP32" />
-				<port id="3" precision="FP32" />
-				<port id="4" precision="FP32" />
-			</input>
-			<output>
-				<port id="5" precision="FP32">
-					<dim>1</dim>
-					<dim>48</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="1131" name="Constant_325538" type="Const" version="opset1">
-			<data element_type="i8" shape="48, 48, 3, 3" offset="953728" size="20736" />
-			<output>
-				<port id="0" precision="I8">
-					<dim>48</dim>
-					<dim>48</dim>
-					<dim>3</dim>
-					<dim>3</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="1132" name="Convert_325539" type="Convert" version="opset1">
-			<data destination_type="f32" />
-			<input>
-				<port id="0" precision="I8">
-					<dim>48</dim>
-					<dim>48</dim>
-					<dim>3</dim>
-					<dim>3</dim>
-				</port>
-			</input>
-			<output>
-				<port id="1" precision="FP32">
-					<dim>48</dim>
-					<dim>48</dim>
-					<dim>3</dim>
-					<dim>3</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="1133" name="Constant_325540" type="Const" version="opset1">
-			<data element_type="f32" shape="48, 1, 1, 1" offset="974464" size="192" />
-			<output>
-				<port id="0" precision="FP32">
-					<dim>48</dim>
-					<dim>1</dim>
-					<dim>1</dim>
-					<dim>1</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="1134" name="mix.2.1/node_Conv_563/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
-			<data auto_broadcast="numpy" />
-			<input>
-				<port id="0" precision="FP32">
-					<dim>48</dim>
-					<dim>48</dim>
-					<dim>3</dim>
-					<dim>3</dim>
-				</port>
-				<port id="1" precision="FP32">
-					<dim>48</dim>
-					<dim>1</dim>
-					<dim>1</dim>
-					<dim>1</dim>
-				</port>
-			</input>
-			<output>
-				<port id="2" precision="FP32">
-					<dim>48</dim>
-					<dim>48</dim>
-					<dim>3</dim>
-					<dim>3</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="1135" name="mix.2.1/node_Conv_563/WithoutBiases" type="Convolution" version="opset1">
-			<data strides="1, 1" dilations="1, 1" pads_begin="1, 1" pads_end="1, 1" auto_pad="explicit" />
-			<input>
-				<port id="0" precision="FP32">
-					<dim>1</dim>
-					<dim>48</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-				<port id="1" precision="FP32">
-					<dim>48</dim>
-					<dim>48</dim>
-					<dim>3</dim>
-					<dim>3</dim>
-				</port>
-			</input>
-			<output>
-				<port id="2" precision="FP32">
-					<dim>1</dim>
-					<dim>48</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="1136" name="Reshape_1794" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 48, 1, 1" offset="974656" size="192" />
-			<output>
-				<port id="0" precision="FP32">
-					<dim>1</dim>
-					<dim>48</dim>
-					<dim>1</dim>
-					<dim>1</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="1137" name="mix.2.1/node_Conv_563" type="Add" version="opset1">
-			<data auto_broadcast="numpy" />
-			<input>
-				<port id="0" precision="FP32">
-					<dim>1</dim>
-					<dim>48</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-				<port id="1" precision="FP32">
-					<dim>1</dim>
-					<dim>48</dim>
-					<dim>1</dim>
-					<dim>1</dim>
-				</port>
-			</input>
-			<output>
-				<port id="2" precision="FP32" names="getitem_42">
-					<dim>1</dim>
-					<dim>48</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="1138" name="mix.2.1/node_Conv_563/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="974848" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="1139" name="mix.2.1/node_Conv_563/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="974852" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="1140" name="mix.2.1/node_Conv_563/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="974848" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="1141" name="mix.2.1/node_Conv_563/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="974852" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="1142" name="mix.2.1/node_Conv_563/fq_output_0" type="FakeQuantize" version="opset1">
-			<data levels="256" auto_broadcast="numpy" />
-			<input>
-				<port id="0" precision="FP32">
-					<dim>1</dim>
-					<dim>48</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-				<port id="1" precision="FP32" />
-				<port id="2" precision="FP32" />
-				<port id="3" precision="FP32" />
-				<port id="4" precision="FP32" />
-			</input>
-			<output>
-				<port id="5" precision="FP32">
-					<dim>1</dim>
-					<dim>48</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="1143" name="/node_add_37" type="Add" version="opset1">
+		<layer id="1165" name="/node_add_37" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -16860,49 +17271,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1144" name="/node_relu_13" type="ReLU" version="opset1">
-			<input>
-				<port id="0" precision="FP32">
-					<dim>1</dim>
-					<dim>48</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-			</input>
-			<output>
-				<port id="1" precision="FP32" names="relu_13">
-					<dim>1</dim>
-					<dim>48</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="1145" name="/node_relu_13/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="4" size="4" />
+		<layer id="1166" name="/node_add_38/fq_input_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="1116576" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1146" name="/node_relu_13/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="974856" size="4" />
+		<layer id="1167" name="/node_add_38/fq_input_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="1116580" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1147" name="/node_relu_13/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="4" size="4" />
+		<layer id="1168" name="/node_add_38/fq_input_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="1116576" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1148" name="/node_relu_13/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="974856" size="4" />
+		<layer id="1169" name="/node_add_38/fq_input_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="1116580" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1149" name="/node_relu_13/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="1170" name="/node_add_38/fq_input_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -16925,8 +17318,337 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1150" name="Constant_325542" type="Const" version="opset1">
-			<data element_type="i8" shape="24, 48, 1, 1" offset="974860" size="1152" />
+		<layer id="1171" name="/node_relu_12" type="ReLU" version="opset1">
+			<input>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>48</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</input>
+			<output>
+				<port id="1" precision="FP32" names="relu_12">
+					<dim>1</dim>
+					<dim>48</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1172" name="/node_relu_12/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="4" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="1173" name="/node_relu_12/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="1116580" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="1174" name="/node_relu_12/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="4" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="1175" name="/node_relu_12/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="1116580" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="1176" name="/node_relu_12/fq_output_0" type="FakeQuantize" version="opset1">
+			<data levels="256" auto_broadcast="numpy" />
+			<input>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>48</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+				<port id="1" precision="FP32" />
+				<port id="2" precision="FP32" />
+				<port id="3" precision="FP32" />
+				<port id="4" precision="FP32" />
+			</input>
+			<output>
+				<port id="5" precision="FP32">
+					<dim>1</dim>
+					<dim>48</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1177" name="Constant_337640" type="Const" version="opset1">
+			<data element_type="i8" shape="48, 48, 3, 3" offset="1116584" size="20736" />
+			<output>
+				<port id="0" precision="I8">
+					<dim>48</dim>
+					<dim>48</dim>
+					<dim>3</dim>
+					<dim>3</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1178" name="Convert_337641" type="Convert" version="opset1">
+			<data destination_type="f32" />
+			<input>
+				<port id="0" precision="I8">
+					<dim>48</dim>
+					<dim>48</dim>
+					<dim>3</dim>
+					<dim>3</dim>
+				</port>
+			</input>
+			<output>
+				<port id="1" precision="FP32">
+					<dim>48</dim>
+					<dim>48</dim>
+					<dim>3</dim>
+					<dim>3</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1179" name="Constant_337642" type="Const" version="opset1">
+			<data element_type="f32" shape="48, 1, 1, 1" offset="1137320" size="192" />
+			<output>
+				<port id="0" precision="FP32">
+					<dim>48</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1180" name="mix.2.1/node_Conv_575/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+			<data auto_broadcast="numpy" />
+			<input>
+				<port id="0" precision="FP32">
+					<dim>48</dim>
+					<dim>48</dim>
+					<dim>3</dim>
+					<dim>3</dim>
+				</port>
+				<port id="1" precision="FP32">
+					<dim>48</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+			</input>
+			<output>
+				<port id="2" precision="FP32">
+					<dim>48</dim>
+					<dim>48</dim>
+					<dim>3</dim>
+					<dim>3</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1181" name="mix.2.1/node_Conv_575/WithoutBiases" type="Convolution" version="opset1">
+			<data strides="1, 1" dilations="1, 1" pads_begin="1, 1" pads_end="1, 1" auto_pad="explicit" />
+			<input>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>48</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+				<port id="1" precision="FP32">
+					<dim>48</dim>
+					<dim>48</dim>
+					<dim>3</dim>
+					<dim>3</dim>
+				</port>
+			</input>
+			<output>
+				<port id="2" precision="FP32">
+					<dim>1</dim>
+					<dim>48</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1182" name="Reshape_1893" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 48, 1, 1" offset="1137512" size="192" />
+			<output>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>48</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1183" name="mix.2.1/node_Conv_575" type="Add" version="opset1">
+			<data auto_broadcast="numpy" />
+			<input>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>48</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+				<port id="1" precision="FP32">
+					<dim>1</dim>
+					<dim>48</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+			</input>
+			<output>
+				<port id="2" precision="FP32" names="getitem_42">
+					<dim>1</dim>
+					<dim>48</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1184" name="mix.2.1/node_Conv_575/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="1137704" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="1185" name="mix.2.1/node_Conv_575/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="1137708" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="1186" name="mix.2.1/node_Conv_575/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="1137704" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="1187" name="mix.2.1/node_Conv_575/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="1137708" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="1188" name="mix.2.1/node_Conv_575/fq_output_0" type="FakeQuantize" version="opset1">
+			<data levels="256" auto_broadcast="numpy" />
+			<input>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>48</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+				<port id="1" precision="FP32" />
+				<port id="2" precision="FP32" />
+				<port id="3" precision="FP32" />
+				<port id="4" precision="FP32" />
+			</input>
+			<output>
+				<port id="5" precision="FP32">
+					<dim>1</dim>
+					<dim>48</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1189" name="/node_add_38" type="Add" version="opset1">
+			<data auto_broadcast="numpy" />
+			<input>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>48</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+				<port id="1" precision="FP32">
+					<dim>1</dim>
+					<dim>48</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</input>
+			<output>
+				<port id="2" precision="FP32" names="add_38">
+					<dim>1</dim>
+					<dim>48</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1190" name="/node_relu_13" type="ReLU" version="opset1">
+			<input>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>48</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</input>
+			<output>
+				<port id="1" precision="FP32" names="relu_13">
+					<dim>1</dim>
+					<dim>48</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1191" name="/node_relu_13/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="4" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="1192" name="/node_relu_13/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="1137712" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="1193" name="/node_relu_13/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="4" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="1194" name="/node_relu_13/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="1137712" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="1195" name="/node_relu_13/fq_output_0" type="FakeQuantize" version="opset1">
+			<data levels="256" auto_broadcast="numpy" />
+			<input>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>48</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+				<port id="1" precision="FP32" />
+				<port id="2" precision="FP32" />
+				<port id="3" precision="FP32" />
+				<port id="4" precision="FP32" />
+			</input>
+			<output>
+				<port id="5" precision="FP32">
+					<dim>1</dim>
+					<dim>48</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1196" name="Constant_337644" type="Const" version="opset1">
+			<data element_type="i8" shape="24, 48, 1, 1" offset="1137716" size="1152" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>24</dim>
@@ -16936,7 +17658,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1151" name="Convert_325543" type="Convert" version="opset1">
+		<layer id="1197" name="Convert_337645" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -16955,8 +17677,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1152" name="Constant_325544" type="Const" version="opset1">
-			<data element_type="f32" shape="24, 1, 1, 1" offset="976012" size="96" />
+		<layer id="1198" name="Constant_337646" type="Const" version="opset1">
+			<data element_type="f32" shape="24, 1, 1, 1" offset="1138868" size="96" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>24</dim>
@@ -16966,7 +17688,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1153" name="narrow.1.1/node_Conv_565/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="1199" name="narrow.1.1/node_Conv_577/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -16991,7 +17713,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1154" name="narrow.1.1/node_Conv_565/WithoutBiases" type="Convolution" version="opset1">
+		<layer id="1200" name="narrow.1.1/node_Conv_577/WithoutBiases" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -17016,8 +17738,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1155" name="Reshape_1810" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 24, 1, 1" offset="976108" size="96" />
+		<layer id="1201" name="Reshape_1909" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 24, 1, 1" offset="1138964" size="96" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -17027,7 +17749,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1156" name="narrow.1.1/node_Conv_565" type="Add" version="opset1">
+		<layer id="1202" name="narrow.1.1/node_Conv_577" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -17052,31 +17774,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1157" name="narrow.1.1/node_Conv_565/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="976204" size="4" />
+		<layer id="1203" name="narrow.1.1/node_Conv_577/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="1139060" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1158" name="narrow.1.1/node_Conv_565/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="976208" size="4" />
+		<layer id="1204" name="narrow.1.1/node_Conv_577/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="1139064" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1159" name="narrow.1.1/node_Conv_565/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="976204" size="4" />
+		<layer id="1205" name="narrow.1.1/node_Conv_577/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="1139060" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1160" name="narrow.1.1/node_Conv_565/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="976208" size="4" />
+		<layer id="1206" name="narrow.1.1/node_Conv_577/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="1139064" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1161" name="narrow.1.1/node_Conv_565/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="1207" name="narrow.1.1/node_Conv_577/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -17099,7 +17821,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1162" name="/node_upsample_bilinear2d_2" type="Interpolate" version="opset11">
+		<layer id="1208" name="/node_upsample_bilinear2d_2" type="Interpolate" version="opset11">
 			<data mode="linear_onnx" shape_calculation_mode="scales" coordinate_transformation_mode="half_pixel" nearest_mode="floor" antialias="false" pads_begin="0, 0, 0, 0" pads_end="0, 0, 0, 0" cube_coeff="-0.75" />
 			<input>
 				<port id="0" precision="FP32">
@@ -17121,31 +17843,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1163" name="/node_upsample_bilinear2d_2/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="976212" size="4" />
+		<layer id="1209" name="/node_upsample_bilinear2d_2/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="1139068" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1164" name="/node_upsample_bilinear2d_2/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="976216" size="4" />
+		<layer id="1210" name="/node_upsample_bilinear2d_2/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="1139072" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1165" name="/node_upsample_bilinear2d_2/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="976212" size="4" />
+		<layer id="1211" name="/node_upsample_bilinear2d_2/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="1139068" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1166" name="/node_upsample_bilinear2d_2/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="976216" size="4" />
+		<layer id="1212" name="/node_upsample_bilinear2d_2/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="1139072" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1167" name="/node_upsample_bilinear2d_2/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="1213" name="/node_upsample_bilinear2d_2/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -17168,318 +17890,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1168" name="/node_add_38" type="Add" version="opset1">
-			<data auto_broadcast="numpy" />
-			<input>
-				<port id="0" precision="FP32">
-					<dim>1</dim>
-					<dim>24</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-				<port id="1" precision="FP32">
-					<dim>1</dim>
-					<dim>24</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-			</input>
-			<output>
-				<port id="2" precision="FP32" names="add_38">
-					<dim>1</dim>
-					<dim>24</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="1169" name="/node_add_39/fq_input_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="976220" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="1170" name="/node_add_39/fq_input_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="976224" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="1171" name="/node_add_39/fq_input_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="976220" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="1172" name="/node_add_39/fq_input_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="976224" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="1173" name="/node_add_39/fq_input_0" type="FakeQuantize" version="opset1">
-			<data levels="256" auto_broadcast="numpy" />
-			<input>
-				<port id="0" precision="FP32">
-					<dim>1</dim>
-					<dim>24</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-				<port id="1" precision="FP32" />
-				<port id="2" precision="FP32" />
-				<port id="3" precision="FP32" />
-				<port id="4" precision="FP32" />
-			</input>
-			<output>
-				<port id="5" precision="FP32">
-					<dim>1</dim>
-					<dim>24</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="1174" name="/node_relu_14" type="ReLU" version="opset1">
-			<input>
-				<port id="0" precision="FP32">
-					<dim>1</dim>
-					<dim>24</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-			</input>
-			<output>
-				<port id="1" precision="FP32" names="relu_14">
-					<dim>1</dim>
-					<dim>24</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="1175" name="/node_relu_14/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="4" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="1176" name="/node_relu_14/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="976228" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="1177" name="/node_relu_14/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="4" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="1178" name="/node_relu_14/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="976228" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="1179" name="/node_relu_14/fq_output_0" type="FakeQuantize" version="opset1">
-			<data levels="256" auto_broadcast="numpy" />
-			<input>
-				<port id="0" precision="FP32">
-					<dim>1</dim>
-					<dim>24</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-				<port id="1" precision="FP32" />
-				<port id="2" precision="FP32" />
-				<port id="3" precision="FP32" />
-				<port id="4" precision="FP32" />
-			</input>
-			<output>
-				<port id="5" precision="FP32">
-					<dim>1</dim>
-					<dim>24</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="1180" name="Constant_325546" type="Const" version="opset1">
-			<data element_type="i8" shape="24, 24, 3, 3" offset="976232" size="5184" />
-			<output>
-				<port id="0" precision="I8">
-					<dim>24</dim>
-					<dim>24</dim>
-					<dim>3</dim>
-					<dim>3</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="1181" name="Convert_325547" type="Convert" version="opset1">
-			<data destination_type="f32" />
-			<input>
-				<port id="0" precision="I8">
-					<dim>24</dim>
-					<dim>24</dim>
-					<dim>3</dim>
-					<dim>3</dim>
-				</port>
-			</input>
-			<output>
-				<port id="1" precision="FP32">
-					<dim>24</dim>
-					<dim>24</dim>
-					<dim>3</dim>
-					<dim>3</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="1182" name="Constant_325548" type="Const" version="opset1">
-			<data element_type="f32" shape="24, 1, 1, 1" offset="981416" size="96" />
-			<output>
-				<port id="0" precision="FP32">
-					<dim>24</dim>
-					<dim>1</dim>
-					<dim>1</dim>
-					<dim>1</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="1183" name="mix.1.1/node_Conv_567/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
-			<data auto_broadcast="numpy" />
-			<input>
-				<port id="0" precision="FP32">
-					<dim>24</dim>
-					<dim>24</dim>
-					<dim>3</dim>
-					<dim>3</dim>
-				</port>
-				<port id="1" precision="FP32">
-					<dim>24</dim>
-					<dim>1</dim>
-					<dim>1</dim>
-					<dim>1</dim>
-				</port>
-			</input>
-			<output>
-				<port id="2" precision="FP32">
-					<dim>24</dim>
-					<dim>24</dim>
-					<dim>3</dim>
-					<dim>3</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="1184" name="mix.1.1/node_Conv_567/WithoutBiases" type="Convolution" version="opset1">
-			<data strides="1, 1" dilations="1, 1" pads_begin="1, 1" pads_end="1, 1" auto_pad="explicit" />
-			<input>
-				<port id="0" precision="FP32">
-					<dim>1</dim>
-					<dim>24</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-				<port id="1" precision="FP32">
-					<dim>24</dim>
-					<dim>24</dim>
-					<dim>3</dim>
-					<dim>3</dim>
-				</port>
-			</input>
-			<output>
-				<port id="2" precision="FP32">
-					<dim>1</dim>
-					<dim>24</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="1185" name="Reshape_1828" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 24, 1, 1" offset="981512" size="96" />
-			<output>
-				<port id="0" precision="FP32">
-					<dim>1</dim>
-					<dim>24</dim>
-					<dim>1</dim>
-					<dim>1</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="1186" name="mix.1.1/node_Conv_567" type="Add" version="opset1">
-			<data auto_broadcast="numpy" />
-			<input>
-				<port id="0" precision="FP32">
-					<dim>1</dim>
-					<dim>24</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-				<port id="1" precision="FP32">
-					<dim>1</dim>
-					<dim>24</dim>
-					<dim>1</dim>
-					<dim>1</dim>
-				</port>
-			</input>
-			<output>
-				<port id="2" precision="FP32" names="getitem_48">
-					<dim>1</dim>
-					<dim>24</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="1187" name="mix.1.1/node_Conv_567/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="981608" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="1188" name="mix.1.1/node_Conv_567/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="981612" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="1189" name="mix.1.1/node_Conv_567/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="981608" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="1190" name="mix.1.1/node_Conv_567/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="981612" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="1191" name="mix.1.1/node_Conv_567/fq_output_0" type="FakeQuantize" version="opset1">
-			<data levels="256" auto_broadcast="numpy" />
-			<input>
-				<port id="0" precision="FP32">
-					<dim>1</dim>
-					<dim>24</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-				<port id="1" precision="FP32" />
-				<port id="2" precision="FP32" />
-				<port id="3" precision="FP32" />
-				<port id="4" precision="FP32" />
-			</input>
-			<output>
-				<port id="5" precision="FP32">
-					<dim>1</dim>
-					<dim>24</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="1192" name="/node_add_39" type="Add" version="opset1">
+		<layer id="1214" name="/node_add_39" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -17504,49 +17915,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1193" name="/node_relu_15" type="ReLU" version="opset1">
-			<input>
-				<port id="0" precision="FP32">
-					<dim>1</dim>
-					<dim>24</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-			</input>
-			<output>
-				<port id="1" precision="FP32" names="relu_15">
-					<dim>1</dim>
-					<dim>24</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="1194" name="narrow.0.1/node_Conv_569/WithoutBiases/fq_input_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="4" size="4" />
+		<layer id="1215" name="/node_add_40/fq_input_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="1139076" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1195" name="narrow.0.1/node_Conv_569/WithoutBiases/fq_input_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="981616" size="4" />
+		<layer id="1216" name="/node_add_40/fq_input_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="1139080" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1196" name="narrow.0.1/node_Conv_569/WithoutBiases/fq_input_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="4" size="4" />
+		<layer id="1217" name="/node_add_40/fq_input_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="1139076" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1197" name="narrow.0.1/node_Conv_569/WithoutBiases/fq_input_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="981616" size="4" />
+		<layer id="1218" name="/node_add_40/fq_input_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="1139080" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1198" name="narrow.0.1/node_Conv_569/WithoutBiases/fq_input_0" type="FakeQuantize" version="opset1">
+		<layer id="1219" name="/node_add_40/fq_input_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -17569,8 +17962,337 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1199" name="Constant_325550" type="Const" version="opset1">
-			<data element_type="i8" shape="8, 24, 1, 1" offset="981620" size="192" />
+		<layer id="1220" name="/node_relu_14" type="ReLU" version="opset1">
+			<input>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>24</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</input>
+			<output>
+				<port id="1" precision="FP32" names="relu_14">
+					<dim>1</dim>
+					<dim>24</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1221" name="/node_relu_14/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="4" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="1222" name="/node_relu_14/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="1139080" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="1223" name="/node_relu_14/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="4" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="1224" name="/node_relu_14/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="1139080" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="1225" name="/node_relu_14/fq_output_0" type="FakeQuantize" version="opset1">
+			<data levels="256" auto_broadcast="numpy" />
+			<input>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>24</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+				<port id="1" precision="FP32" />
+				<port id="2" precision="FP32" />
+				<port id="3" precision="FP32" />
+				<port id="4" precision="FP32" />
+			</input>
+			<output>
+				<port id="5" precision="FP32">
+					<dim>1</dim>
+					<dim>24</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1226" name="Constant_337648" type="Const" version="opset1">
+			<data element_type="i8" shape="24, 24, 3, 3" offset="1139084" size="5184" />
+			<output>
+				<port id="0" precision="I8">
+					<dim>24</dim>
+					<dim>24</dim>
+					<dim>3</dim>
+					<dim>3</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1227" name="Convert_337649" type="Convert" version="opset1">
+			<data destination_type="f32" />
+			<input>
+				<port id="0" precision="I8">
+					<dim>24</dim>
+					<dim>24</dim>
+					<dim>3</dim>
+					<dim>3</dim>
+				</port>
+			</input>
+			<output>
+				<port id="1" precision="FP32">
+					<dim>24</dim>
+					<dim>24</dim>
+					<dim>3</dim>
+					<dim>3</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1228" name="Constant_337650" type="Const" version="opset1">
+			<data element_type="f32" shape="24, 1, 1, 1" offset="1144268" size="96" />
+			<output>
+				<port id="0" precision="FP32">
+					<dim>24</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1229" name="mix.1.1/node_Conv_579/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+			<data auto_broadcast="numpy" />
+			<input>
+				<port id="0" precision="FP32">
+					<dim>24</dim>
+					<dim>24</dim>
+					<dim>3</dim>
+					<dim>3</dim>
+				</port>
+				<port id="1" precision="FP32">
+					<dim>24</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+			</input>
+			<output>
+				<port id="2" precision="FP32">
+					<dim>24</dim>
+					<dim>24</dim>
+					<dim>3</dim>
+					<dim>3</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1230" name="mix.1.1/node_Conv_579/WithoutBiases" type="Convolution" version="opset1">
+			<data strides="1, 1" dilations="1, 1" pads_begin="1, 1" pads_end="1, 1" auto_pad="explicit" />
+			<input>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>24</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+				<port id="1" precision="FP32">
+					<dim>24</dim>
+					<dim>24</dim>
+					<dim>3</dim>
+					<dim>3</dim>
+				</port>
+			</input>
+			<output>
+				<port id="2" precision="FP32">
+					<dim>1</dim>
+					<dim>24</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1231" name="Reshape_1927" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 24, 1, 1" offset="1144364" size="96" />
+			<output>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>24</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1232" name="mix.1.1/node_Conv_579" type="Add" version="opset1">
+			<data auto_broadcast="numpy" />
+			<input>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>24</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+				<port id="1" precision="FP32">
+					<dim>1</dim>
+					<dim>24</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+			</input>
+			<output>
+				<port id="2" precision="FP32" names="getitem_48">
+					<dim>1</dim>
+					<dim>24</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1233" name="mix.1.1/node_Conv_579/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="1144460" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="1234" name="mix.1.1/node_Conv_579/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="1144464" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="1235" name="mix.1.1/node_Conv_579/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="1144460" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="1236" name="mix.1.1/node_Conv_579/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="1144464" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="1237" name="mix.1.1/node_Conv_579/fq_output_0" type="FakeQuantize" version="opset1">
+			<data levels="256" auto_broadcast="numpy" />
+			<input>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>24</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+				<port id="1" precision="FP32" />
+				<port id="2" precision="FP32" />
+				<port id="3" precision="FP32" />
+				<port id="4" precision="FP32" />
+			</input>
+			<output>
+				<port id="5" precision="FP32">
+					<dim>1</dim>
+					<dim>24</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1238" name="/node_add_40" type="Add" version="opset1">
+			<data auto_broadcast="numpy" />
+			<input>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>24</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+				<port id="1" precision="FP32">
+					<dim>1</dim>
+					<dim>24</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</input>
+			<output>
+				<port id="2" precision="FP32" names="add_40">
+					<dim>1</dim>
+					<dim>24</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1239" name="/node_relu_15" type="ReLU" version="opset1">
+			<input>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>24</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</input>
+			<output>
+				<port id="1" precision="FP32" names="relu_15">
+					<dim>1</dim>
+					<dim>24</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1240" name="narrow.0.1/node_Conv_581/WithoutBiases/fq_input_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="4" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="1241" name="narrow.0.1/node_Conv_581/WithoutBiases/fq_input_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="1144468" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="1242" name="narrow.0.1/node_Conv_581/WithoutBiases/fq_input_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="4" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="1243" name="narrow.0.1/node_Conv_581/WithoutBiases/fq_input_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="1144468" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="1244" name="narrow.0.1/node_Conv_581/WithoutBiases/fq_input_0" type="FakeQuantize" version="opset1">
+			<data levels="256" auto_broadcast="numpy" />
+			<input>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>24</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+				<port id="1" precision="FP32" />
+				<port id="2" precision="FP32" />
+				<port id="3" precision="FP32" />
+				<port id="4" precision="FP32" />
+			</input>
+			<output>
+				<port id="5" precision="FP32">
+					<dim>1</dim>
+					<dim>24</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1245" name="Constant_337652" type="Const" version="opset1">
+			<data element_type="i8" shape="8, 24, 1, 1" offset="1144472" size="192" />
 			<output>
 				<port id="0" precision="I8">
 					<dim>8</dim>
@@ -17580,7 +18302,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1200" name="Convert_325551" type="Convert" version="opset1">
+		<layer id="1246" name="Convert_337653" type="Convert" version="opset1">
 			<data destination_type="f32" />
 			<input>
 				<port id="0" precision="I8">
@@ -17599,8 +18321,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1201" name="Constant_325552" type="Const" version="opset1">
-			<data element_type="f32" shape="8, 1, 1, 1" offset="981812" size="32" />
+		<layer id="1247" name="Constant_337654" type="Const" version="opset1">
+			<data element_type="f32" shape="8, 1, 1, 1" offset="1144664" size="32" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>8</dim>
@@ -17610,7 +18332,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1202" name="narrow.0.1/node_Conv_569/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+		<layer id="1248" name="narrow.0.1/node_Conv_581/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -17635,7 +18357,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1203" name="narrow.0.1/node_Conv_569/WithoutBiases" type="Convolution" version="opset1">
+		<layer id="1249" name="narrow.0.1/node_Conv_581/WithoutBiases" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -17660,8 +18382,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1204" name="Reshape_1844" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 8, 1, 1" offset="981844" size="32" />
+		<layer id="1250" name="Reshape_1943" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 8, 1, 1" offset="1144696" size="32" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -17671,7 +18393,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1205" name="narrow.0.1/node_Conv_569" type="Add" version="opset1">
+		<layer id="1251" name="narrow.0.1/node_Conv_581" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -17696,31 +18418,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1206" name="narrow.0.1/node_Conv_569/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="981876" size="4" />
+		<layer id="1252" name="narrow.0.1/node_Conv_581/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="1144728" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1207" name="narrow.0.1/node_Conv_569/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="981880" size="4" />
+		<layer id="1253" name="narrow.0.1/node_Conv_581/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="1144732" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1208" name="narrow.0.1/node_Conv_569/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="981876" size="4" />
+		<layer id="1254" name="narrow.0.1/node_Conv_581/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="1144728" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1209" name="narrow.0.1/node_Conv_569/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="981880" size="4" />
+		<layer id="1255" name="narrow.0.1/node_Conv_581/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="1144732" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1210" name="narrow.0.1/node_Conv_569/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="1256" name="narrow.0.1/node_Conv_581/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -17743,7 +18465,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1211" name="/node_upsample_bilinear2d_3" type="Interpolate" version="opset11">
+		<layer id="1257" name="/node_upsample_bilinear2d_3" type="Interpolate" version="opset11">
 			<data mode="linear_onnx" shape_calculation_mode="scales" coordinate_transformation_mode="half_pixel" nearest_mode="floor" antialias="false" pads_begin="0, 0, 0, 0" pads_end="0, 0, 0, 0" cube_coeff="-0.75" />
 			<input>
 				<port id="0" precision="FP32">
@@ -17765,31 +18487,31 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1212" name="/node_upsample_bilinear2d_3/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="981884" size="4" />
+		<layer id="1258" name="/node_upsample_bilinear2d_3/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="1144736" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1213" name="/node_upsample_bilinear2d_3/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="981888" size="4" />
+		<layer id="1259" name="/node_upsample_bilinear2d_3/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="1144740" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1214" name="/node_upsample_bilinear2d_3/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="981884" size="4" />
+		<layer id="1260" name="/node_upsample_bilinear2d_3/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="1144736" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1215" name="/node_upsample_bilinear2d_3/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="981888" size="4" />
+		<layer id="1261" name="/node_upsample_bilinear2d_3/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="1144740" size="4" />
 			<output>
 				<port id="0" precision="FP32" />
 			</output>
 		</layer>
-		<layer id="1216" name="/node_upsample_bilinear2d_3/fq_output_0" type="FakeQuantize" version="opset1">
+		<layer id="1262" name="/node_upsample_bilinear2d_3/fq_output_0" type="FakeQuantize" version="opset1">
 			<data levels="256" auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -17812,318 +18534,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1217" name="/node_add_40" type="Add" version="opset1">
-			<data auto_broadcast="numpy" />
-			<input>
-				<port id="0" precision="FP32">
-					<dim>1</dim>
-					<dim>8</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-				<port id="1" precision="FP32">
-					<dim>1</dim>
-					<dim>8</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-			</input>
-			<output>
-				<port id="2" precision="FP32" names="add_40">
-					<dim>1</dim>
-					<dim>8</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="1218" name="/node_add_41/fq_input_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="981892" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="1219" name="/node_add_41/fq_input_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="981896" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="1220" name="/node_add_41/fq_input_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="981892" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="1221" name="/node_add_41/fq_input_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="981896" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="1222" name="/node_add_41/fq_input_0" type="FakeQuantize" version="opset1">
-			<data levels="256" auto_broadcast="numpy" />
-			<input>
-				<port id="0" precision="FP32">
-					<dim>1</dim>
-					<dim>8</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-				<port id="1" precision="FP32" />
-				<port id="2" precision="FP32" />
-				<port id="3" precision="FP32" />
-				<port id="4" precision="FP32" />
-			</input>
-			<output>
-				<port id="5" precision="FP32">
-					<dim>1</dim>
-					<dim>8</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="1223" name="/node_relu_16" type="ReLU" version="opset1">
-			<input>
-				<port id="0" precision="FP32">
-					<dim>1</dim>
-					<dim>8</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-			</input>
-			<output>
-				<port id="1" precision="FP32" names="relu_16">
-					<dim>1</dim>
-					<dim>8</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="1224" name="/node_relu_16/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="4" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="1225" name="/node_relu_16/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="981896" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="1226" name="/node_relu_16/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="4" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="1227" name="/node_relu_16/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="981896" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="1228" name="/node_relu_16/fq_output_0" type="FakeQuantize" version="opset1">
-			<data levels="256" auto_broadcast="numpy" />
-			<input>
-				<port id="0" precision="FP32">
-					<dim>1</dim>
-					<dim>8</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-				<port id="1" precision="FP32" />
-				<port id="2" precision="FP32" />
-				<port id="3" precision="FP32" />
-				<port id="4" precision="FP32" />
-			</input>
-			<output>
-				<port id="5" precision="FP32">
-					<dim>1</dim>
-					<dim>8</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="1229" name="Constant_325554" type="Const" version="opset1">
-			<data element_type="i8" shape="8, 8, 3, 3" offset="981900" size="576" />
-			<output>
-				<port id="0" precision="I8">
-					<dim>8</dim>
-					<dim>8</dim>
-					<dim>3</dim>
-					<dim>3</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="1230" name="Convert_325555" type="Convert" version="opset1">
-			<data destination_type="f32" />
-			<input>
-				<port id="0" precision="I8">
-					<dim>8</dim>
-					<dim>8</dim>
-					<dim>3</dim>
-					<dim>3</dim>
-				</port>
-			</input>
-			<output>
-				<port id="1" precision="FP32">
-					<dim>8</dim>
-					<dim>8</dim>
-					<dim>3</dim>
-					<dim>3</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="1231" name="Constant_325556" type="Const" version="opset1">
-			<data element_type="f32" shape="8, 1, 1, 1" offset="982476" size="32" />
-			<output>
-				<port id="0" precision="FP32">
-					<dim>8</dim>
-					<dim>1</dim>
-					<dim>1</dim>
-					<dim>1</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="1232" name="mix.0.1/node_Conv_571/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
-			<data auto_broadcast="numpy" />
-			<input>
-				<port id="0" precision="FP32">
-					<dim>8</dim>
-					<dim>8</dim>
-					<dim>3</dim>
-					<dim>3</dim>
-				</port>
-				<port id="1" precision="FP32">
-					<dim>8</dim>
-					<dim>1</dim>
-					<dim>1</dim>
-					<dim>1</dim>
-				</port>
-			</input>
-			<output>
-				<port id="2" precision="FP32">
-					<dim>8</dim>
-					<dim>8</dim>
-					<dim>3</dim>
-					<dim>3</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="1233" name="mix.0.1/node_Conv_571/WithoutBiases" type="Convolution" version="opset1">
-			<data strides="1, 1" dilations="1, 1" pads_begin="1, 1" pads_end="1, 1" auto_pad="explicit" />
-			<input>
-				<port id="0" precision="FP32">
-					<dim>1</dim>
-					<dim>8</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-				<port id="1" precision="FP32">
-					<dim>8</dim>
-					<dim>8</dim>
-					<dim>3</dim>
-					<dim>3</dim>
-				</port>
-			</input>
-			<output>
-				<port id="2" precision="FP32">
-					<dim>1</dim>
-					<dim>8</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="1234" name="Reshape_1862" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 8, 1, 1" offset="982508" size="32" />
-			<output>
-				<port id="0" precision="FP32">
-					<dim>1</dim>
-					<dim>8</dim>
-					<dim>1</dim>
-					<dim>1</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="1235" name="mix.0.1/node_Conv_571" type="Add" version="opset1">
-			<data auto_broadcast="numpy" />
-			<input>
-				<port id="0" precision="FP32">
-					<dim>1</dim>
-					<dim>8</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-				<port id="1" precision="FP32">
-					<dim>1</dim>
-					<dim>8</dim>
-					<dim>1</dim>
-					<dim>1</dim>
-				</port>
-			</input>
-			<output>
-				<port id="2" precision="FP32" names="getitem_54">
-					<dim>1</dim>
-					<dim>8</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="1236" name="mix.0.1/node_Conv_571/fq_output_0/input_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="982540" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="1237" name="mix.0.1/node_Conv_571/fq_output_0/input_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="982544" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="1238" name="mix.0.1/node_Conv_571/fq_output_0/output_low" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="982540" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="1239" name="mix.0.1/node_Conv_571/fq_output_0/output_high" type="Const" version="opset1">
-			<data element_type="f32" shape="" offset="982544" size="4" />
-			<output>
-				<port id="0" precision="FP32" />
-			</output>
-		</layer>
-		<layer id="1240" name="mix.0.1/node_Conv_571/fq_output_0" type="FakeQuantize" version="opset1">
-			<data levels="256" auto_broadcast="numpy" />
-			<input>
-				<port id="0" precision="FP32">
-					<dim>1</dim>
-					<dim>8</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-				<port id="1" precision="FP32" />
-				<port id="2" precision="FP32" />
-				<port id="3" precision="FP32" />
-				<port id="4" precision="FP32" />
-			</input>
-			<output>
-				<port id="5" precision="FP32">
-					<dim>1</dim>
-					<dim>8</dim>
-					<dim>-1</dim>
-					<dim>-1</dim>
-				</port>
-			</output>
-		</layer>
-		<layer id="1241" name="/node_add_41" type="Add" version="opset1">
+		<layer id="1263" name="/node_add_41" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -18148,7 +18559,318 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1242" name="/node_relu_17" type="ReLU" version="opset1">
+		<layer id="1264" name="/node_add_42/fq_input_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="1144744" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="1265" name="/node_add_42/fq_input_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="1144748" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="1266" name="/node_add_42/fq_input_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="1144744" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="1267" name="/node_add_42/fq_input_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="1144748" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="1268" name="/node_add_42/fq_input_0" type="FakeQuantize" version="opset1">
+			<data levels="256" auto_broadcast="numpy" />
+			<input>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>8</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+				<port id="1" precision="FP32" />
+				<port id="2" precision="FP32" />
+				<port id="3" precision="FP32" />
+				<port id="4" precision="FP32" />
+			</input>
+			<output>
+				<port id="5" precision="FP32">
+					<dim>1</dim>
+					<dim>8</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1269" name="/node_relu_16" type="ReLU" version="opset1">
+			<input>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>8</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</input>
+			<output>
+				<port id="1" precision="FP32" names="relu_16">
+					<dim>1</dim>
+					<dim>8</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1270" name="/node_relu_16/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="4" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="1271" name="/node_relu_16/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="1144752" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="1272" name="/node_relu_16/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="4" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="1273" name="/node_relu_16/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="1144752" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="1274" name="/node_relu_16/fq_output_0" type="FakeQuantize" version="opset1">
+			<data levels="256" auto_broadcast="numpy" />
+			<input>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>8</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+				<port id="1" precision="FP32" />
+				<port id="2" precision="FP32" />
+				<port id="3" precision="FP32" />
+				<port id="4" precision="FP32" />
+			</input>
+			<output>
+				<port id="5" precision="FP32">
+					<dim>1</dim>
+					<dim>8</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1275" name="Constant_337656" type="Const" version="opset1">
+			<data element_type="i8" shape="8, 8, 3, 3" offset="1144756" size="576" />
+			<output>
+				<port id="0" precision="I8">
+					<dim>8</dim>
+					<dim>8</dim>
+					<dim>3</dim>
+					<dim>3</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1276" name="Convert_337657" type="Convert" version="opset1">
+			<data destination_type="f32" />
+			<input>
+				<port id="0" precision="I8">
+					<dim>8</dim>
+					<dim>8</dim>
+					<dim>3</dim>
+					<dim>3</dim>
+				</port>
+			</input>
+			<output>
+				<port id="1" precision="FP32">
+					<dim>8</dim>
+					<dim>8</dim>
+					<dim>3</dim>
+					<dim>3</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1277" name="Constant_337658" type="Const" version="opset1">
+			<data element_type="f32" shape="8, 1, 1, 1" offset="1145332" size="32" />
+			<output>
+				<port id="0" precision="FP32">
+					<dim>8</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1278" name="mix.0.1/node_Conv_583/WithoutBiases/fq_weights_1" type="Multiply" version="opset1">
+			<data auto_broadcast="numpy" />
+			<input>
+				<port id="0" precision="FP32">
+					<dim>8</dim>
+					<dim>8</dim>
+					<dim>3</dim>
+					<dim>3</dim>
+				</port>
+				<port id="1" precision="FP32">
+					<dim>8</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+			</input>
+			<output>
+				<port id="2" precision="FP32">
+					<dim>8</dim>
+					<dim>8</dim>
+					<dim>3</dim>
+					<dim>3</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1279" name="mix.0.1/node_Conv_583/WithoutBiases" type="Convolution" version="opset1">
+			<data strides="1, 1" dilations="1, 1" pads_begin="1, 1" pads_end="1, 1" auto_pad="explicit" />
+			<input>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>8</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+				<port id="1" precision="FP32">
+					<dim>8</dim>
+					<dim>8</dim>
+					<dim>3</dim>
+					<dim>3</dim>
+				</port>
+			</input>
+			<output>
+				<port id="2" precision="FP32">
+					<dim>1</dim>
+					<dim>8</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1280" name="Reshape_1961" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 8, 1, 1" offset="1145364" size="32" />
+			<output>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>8</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1281" name="mix.0.1/node_Conv_583" type="Add" version="opset1">
+			<data auto_broadcast="numpy" />
+			<input>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>8</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+				<port id="1" precision="FP32">
+					<dim>1</dim>
+					<dim>8</dim>
+					<dim>1</dim>
+					<dim>1</dim>
+				</port>
+			</input>
+			<output>
+				<port id="2" precision="FP32" names="getitem_54">
+					<dim>1</dim>
+					<dim>8</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1282" name="mix.0.1/node_Conv_583/fq_output_0/input_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="1145396" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="1283" name="mix.0.1/node_Conv_583/fq_output_0/input_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="1145400" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="1284" name="mix.0.1/node_Conv_583/fq_output_0/output_low" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="1145396" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="1285" name="mix.0.1/node_Conv_583/fq_output_0/output_high" type="Const" version="opset1">
+			<data element_type="f32" shape="" offset="1145400" size="4" />
+			<output>
+				<port id="0" precision="FP32" />
+			</output>
+		</layer>
+		<layer id="1286" name="mix.0.1/node_Conv_583/fq_output_0" type="FakeQuantize" version="opset1">
+			<data levels="256" auto_broadcast="numpy" />
+			<input>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>8</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+				<port id="1" precision="FP32" />
+				<port id="2" precision="FP32" />
+				<port id="3" precision="FP32" />
+				<port id="4" precision="FP32" />
+			</input>
+			<output>
+				<port id="5" precision="FP32">
+					<dim>1</dim>
+					<dim>8</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1287" name="/node_add_42" type="Add" version="opset1">
+			<data auto_broadcast="numpy" />
+			<input>
+				<port id="0" precision="FP32">
+					<dim>1</dim>
+					<dim>8</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+				<port id="1" precision="FP32">
+					<dim>1</dim>
+					<dim>8</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</input>
+			<output>
+				<port id="2" precision="FP32" names="add_42">
+					<dim>1</dim>
+					<dim>8</dim>
+					<dim>-1</dim>
+					<dim>-1</dim>
+				</port>
+			</output>
+		</layer>
+		<layer id="1288" name="/node_relu_17" type="ReLU" version="opset1">
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -18166,8 +18888,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1243" name="output.weight" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 8, 3, 3" offset="982548" size="288" />
+		<layer id="1289" name="output.weight" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 8, 3, 3" offset="1145404" size="288" />
 			<output>
 				<port id="0" precision="FP32" names="output.weight">
 					<dim>1</dim>
@@ -18177,7 +18899,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1244" name="output/node_conv2d_75/WithoutBiases" type="Convolution" version="opset1">
+		<layer id="1290" name="output/node_conv2d_78/WithoutBiases" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="1, 1" pads_end="1, 1" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -18202,8 +18924,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1245" name="Reshape_1878" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 1, 1, 1" offset="982836" size="4" />
+		<layer id="1291" name="Reshape_1977" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 1, 1, 1" offset="1145692" size="4" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -18213,7 +18935,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1246" name="output/node_conv2d_75" type="Add" version="opset1">
+		<layer id="1292" name="output/node_conv2d_78" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -18230,7 +18952,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="conv2d_75">
+				<port id="2" precision="FP32" names="conv2d_78">
 					<dim>1</dim>
 					<dim>1</dim>
 					<dim>-1</dim>
@@ -18238,19 +18960,19 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1247" name="val_383" type="Const" version="opset1">
-			<data element_type="i64" shape="" offset="982840" size="8" />
+		<layer id="1293" name="val_391" type="Const" version="opset1">
+			<data element_type="i64" shape="" offset="1145696" size="8" />
 			<output>
-				<port id="0" precision="I64" names="val_383" />
+				<port id="0" precision="I64" names="val_391" />
 			</output>
 		</layer>
-		<layer id="1248" name="Constant_1897" type="Const" version="opset1">
+		<layer id="1294" name="Constant_1996" type="Const" version="opset1">
 			<data element_type="i64" shape="" offset="13408" size="8" />
 			<output>
 				<port id="0" precision="I64" />
 			</output>
 		</layer>
-		<layer id="1249" name="output_sum/node_select" type="Gather" version="opset8">
+		<layer id="1295" name="output_sum/node_select" type="Gather" version="opset8">
 			<data batch_dims="0" />
 			<input>
 				<port id="0" precision="FP32">
@@ -18270,8 +18992,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1250" name="output_trust.weight" type="Const" version="opset1">
-			<data element_type="f32" shape="3, 24, 1, 1" offset="982848" size="288" />
+		<layer id="1296" name="output_trust.weight" type="Const" version="opset1">
+			<data element_type="f32" shape="3, 24, 1, 1" offset="1145704" size="288" />
 			<output>
 				<port id="0" precision="FP32" names="output_trust.weight">
 					<dim>3</dim>
@@ -18281,7 +19003,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1251" name="output_trust/node_conv2d_76/WithoutBiases" type="Convolution" version="opset1">
+		<layer id="1297" name="output_trust/node_conv2d_79/WithoutBiases" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -18306,8 +19028,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1252" name="Reshape_1892" type="Const" version="opset1">
-			<data element_type="f32" shape="1, 3, 1, 1" offset="983136" size="12" />
+		<layer id="1298" name="Reshape_1991" type="Const" version="opset1">
+			<data element_type="f32" shape="1, 3, 1, 1" offset="1145992" size="12" />
 			<output>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -18317,7 +19039,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1253" name="output_trust/node_conv2d_76" type="Add" version="opset1">
+		<layer id="1299" name="output_trust/node_conv2d_79" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -18334,7 +19056,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="conv2d_76">
+				<port id="2" precision="FP32" names="conv2d_79">
 					<dim>1</dim>
 					<dim>3</dim>
 					<dim>-1</dim>
@@ -18342,8 +19064,8 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1254" name="output_share.weight" type="Const" version="opset1">
-			<data element_type="f32" shape="3, 1, 1, 1" offset="983148" size="12" />
+		<layer id="1300" name="output_share.weight" type="Const" version="opset1">
+			<data element_type="f32" shape="3, 1, 1, 1" offset="1146004" size="12" />
 			<output>
 				<port id="0" precision="FP32" names="output_share.weight">
 					<dim>3</dim>
@@ -18353,7 +19075,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1255" name="output_share/node_Conv_572" type="Convolution" version="opset1">
+		<layer id="1301" name="output_share/node_Conv_584" type="Convolution" version="opset1">
 			<data strides="1, 1" dilations="1, 1" pads_begin="0, 0" pads_end="0, 0" auto_pad="explicit" />
 			<input>
 				<port id="0" precision="FP32">
@@ -18370,7 +19092,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="conv2d_77">
+				<port id="2" precision="FP32" names="conv2d_80">
 					<dim>1</dim>
 					<dim>3</dim>
 					<dim>1</dim>
@@ -18378,7 +19100,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1256" name="output_sum/node_add_42" type="Add" version="opset1">
+		<layer id="1302" name="output_sum/node_add_43" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -18395,7 +19117,7 @@
 				</port>
 			</input>
 			<output>
-				<port id="2" precision="FP32" names="add_42">
+				<port id="2" precision="FP32" names="add_43">
 					<dim>1</dim>
 					<dim>3</dim>
 					<dim>-1</dim>
@@ -18403,7 +19125,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1257" name="output_sum/node_upsample_bilinear2d_4" type="Interpolate" version="opset11">
+		<layer id="1303" name="output_sum/node_upsample_bilinear2d_4" type="Interpolate" version="opset11">
 			<data mode="linear_onnx" shape_calculation_mode="scales" coordinate_transformation_mode="half_pixel" nearest_mode="floor" antialias="false" pads_begin="0, 0, 0, 0" pads_end="0, 0, 0, 0" cube_coeff="-0.75" />
 			<input>
 				<port id="0" precision="FP32">
@@ -18425,7 +19147,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1258" name="output_sum/node_mul_83" type="Multiply" version="opset1">
+		<layer id="1304" name="output_sum/node_mul_83" type="Multiply" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -18450,7 +19172,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1259" name="output_sum/node_sum_1" type="ReduceSum" version="opset1">
+		<layer id="1305" name="output_sum/node_sum_1" type="ReduceSum" version="opset1">
 			<data keep_dims="false" />
 			<input>
 				<port id="0" precision="FP32">
@@ -18471,7 +19193,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1260" name="logits" type="Add" version="opset1">
+		<layer id="1306" name="logits" type="Add" version="opset1">
 			<data auto_broadcast="numpy" />
 			<input>
 				<port id="0" precision="FP32">
@@ -18493,7 +19215,7 @@
 				</port>
 			</output>
 		</layer>
-		<layer id="1261" name="logits/sink_port_0" type="Result" version="opset1" output_names="logits">
+		<layer id="1307" name="logits/sink_port_0" type="Result" version="opset1" output_names="logits">
 			<input>
 				<port id="0" precision="FP32">
 					<dim>1</dim>
@@ -18510,65 +19232,69 @@
 		<edge from-layer="3" from-port="0" to-layer="196" to-port="0" />
 		<edge from-layer="4" from-port="0" to-layer="233" to-port="0" />
 		<edge from-layer="5" from-port="0" to-layer="213" to-port="0" />
-		<edge from-layer="6" from-port="0" to-layer="605" to-port="0" />
+		<edge from-layer="6" from-port="0" to-layer="651" to-port="0" />
+		<edge from-layer="6" from-port="0" to-layer="948" to-port="0" />
+		<edge from-layer="6" from-port="0" to-layer="980" to-port="0" />
+		<edge from-layer="6" from-port="0" to-layer="994" to-port="0" />
+		<edge from-layer="6" from-port="0" to-layer="665" to-port="0" />
+		<edge from-layer="6" from-port="0" to-layer="28" to-port="0" />
 		<edge from-layer="6" from-port="0" to-layer="382" to-port="0" />
 		<edge from-layer="6" from-port="0" to-layer="619" to-port="0" />
-		<edge from-layer="6" from-port="0" to-layer="579" to-port="0" />
-		<edge from-layer="6" from-port="0" to-layer="948" to-port="0" />
-		<edge from-layer="6" from-port="0" to-layer="934" to-port="0" />
+		<edge from-layer="6" from-port="0" to-layer="605" to-port="0" />
 		<edge from-layer="6" from-port="0" to-layer="396" to-port="0" />
-		<edge from-layer="6" from-port="0" to-layer="908" to-port="0" />
-		<edge from-layer="6" from-port="0" to-layer="28" to-port="0" />
-		<edge from-layer="6" from-port="0" to-layer="565" to-port="0" />
-		<edge from-layer="6" from-port="0" to-layer="467" to-port="0" />
 		<edge from-layer="6" from-port="0" to-layer="42" to-port="0" />
+		<edge from-layer="6" from-port="0" to-layer="579" to-port="0" />
+		<edge from-layer="6" from-port="0" to-layer="467" to-port="0" />
+		<edge from-layer="6" from-port="0" to-layer="565" to-port="0" />
 		<edge from-layer="6" from-port="0" to-layer="481" to-port="0" />
-		<edge from-layer="6" from-port="0" to-layer="651" to-port="0" />
-		<edge from-layer="6" from-port="0" to-layer="797" to-port="0" />
-		<edge from-layer="6" from-port="0" to-layer="134" to-port="0" />
-		<edge from-layer="6" from-port="0" to-layer="783" to-port="0" />
-		<edge from-layer="6" from-port="0" to-layer="894" to-port="0" />
-		<edge from-layer="6" from-port="0" to-layer="665" to-port="0" />
-		<edge from-layer="6" from-port="0" to-layer="751" to-port="0" />
-		<edge from-layer="6" from-port="0" to-layer="120" to-port="0" />
-		<edge from-layer="6" from-port="0" to-layer="737" to-port="0" />
+		<edge from-layer="6" from-port="0" to-layer="934" to-port="0" />
+		<edge from-layer="6" from-port="0" to-layer="697" to-port="0" />
 		<edge from-layer="6" from-port="0" to-layer="80" to-port="0" />
 		<edge from-layer="6" from-port="0" to-layer="711" to-port="0" />
+		<edge from-layer="6" from-port="0" to-layer="737" to-port="0" />
 		<edge from-layer="6" from-port="0" to-layer="94" to-port="0" />
-		<edge from-layer="6" from-port="0" to-layer="697" to-port="0" />
-		<edge from-layer="7" from-port="0" to-layer="79" to-port="0" />
+		<edge from-layer="6" from-port="0" to-layer="751" to-port="0" />
+		<edge from-layer="6" from-port="0" to-layer="783" to-port="0" />
+		<edge from-layer="6" from-port="0" to-layer="120" to-port="0" />
+		<edge from-layer="6" from-port="0" to-layer="797" to-port="0" />
+		<edge from-layer="6" from-port="0" to-layer="894" to-port="0" />
+		<edge from-layer="6" from-port="0" to-layer="134" to-port="0" />
+		<edge from-layer="6" from-port="0" to-layer="908" to-port="0" />
+		<edge from-layer="7" from-port="0" to-layer="381" to-port="0" />
+		<edge from-layer="7" from-port="0" to-layer="119" to-port="0" />
+		<edge from-layer="7" from-port="0" to-layer="395" to-port="0" />
+		<edge from-layer="7" from-port="0" to-layer="133" to-port="0" />
 		<edge from-layer="7" from-port="0" to-layer="466" to-port="0" />
 		<edge from-layer="7" from-port="0" to-layer="93" to-port="0" />
-		<edge from-layer="7" from-port="0" to-layer="395" to-port="0" />
-		<edge from-layer="7" from-port="0" to-layer="119" to-port="0" />
-		<edge from-layer="7" from-port="0" to-layer="381" to-port="0" />
-		<edge from-layer="7" from-port="0" to-layer="133" to-port="0" />
-		<edge from-layer="7" from-port="0" to-layer="564" to-port="0" />
+		<edge from-layer="7" from-port="0" to-layer="650" to-port="0" />
+		<edge from-layer="7" from-port="0" to-layer="480" to-port="0" />
+		<edge from-layer="7" from-port="0" to-layer="79" to-port="0" />
+		<edge from-layer="7" from-port="0" to-layer="27" to-port="0" />
 		<edge from-layer="7" from-port="0" to-layer="696" to-port="0" />
-		<edge from-layer="7" from-port="0" to-layer="664" to-port="0" />
 		<edge from-layer="7" from-port="0" to-layer="710" to-port="0" />
 		<edge from-layer="7" from-port="0" to-layer="736" to-port="0" />
 		<edge from-layer="7" from-port="0" to-layer="750" to-port="0" />
 		<edge from-layer="7" from-port="0" to-layer="782" to-port="0" />
 		<edge from-layer="7" from-port="0" to-layer="796" to-port="0" />
 		<edge from-layer="7" from-port="0" to-layer="893" to-port="0" />
-		<edge from-layer="7" from-port="0" to-layer="650" to-port="0" />
-		<edge from-layer="7" from-port="0" to-layer="27" to-port="0" />
 		<edge from-layer="7" from-port="0" to-layer="907" to-port="0" />
 		<edge from-layer="7" from-port="0" to-layer="933" to-port="0" />
+		<edge from-layer="7" from-port="0" to-layer="564" to-port="0" />
 		<edge from-layer="7" from-port="0" to-layer="947" to-port="0" />
+		<edge from-layer="7" from-port="0" to-layer="979" to-port="0" />
+		<edge from-layer="7" from-port="0" to-layer="993" to-port="0" />
+		<edge from-layer="7" from-port="0" to-layer="664" to-port="0" />
 		<edge from-layer="7" from-port="0" to-layer="618" to-port="0" />
+		<edge from-layer="7" from-port="0" to-layer="41" to-port="0" />
 		<edge from-layer="7" from-port="0" to-layer="604" to-port="0" />
 		<edge from-layer="7" from-port="0" to-layer="578" to-port="0" />
-		<edge from-layer="7" from-port="0" to-layer="41" to-port="0" />
-		<edge from-layer="7" from-port="0" to-layer="480" to-port="0" />
 		<edge from-layer="8" from-port="0" to-layer="9" to-port="1" />
 		<edge from-layer="9" from-port="2" to-layer="10" to-port="0" />
 		<edge from-layer="10" from-port="1" to-layer="12" to-port="0" />
 		<edge from-layer="11" from-port="0" to-layer="12" to-port="1" />
 		<edge from-layer="12" from-port="2" to-layer="14" to-port="0" />
-		<edge from-layer="13" from-port="0" to-layer="287" to-port="1" />
 		<edge from-layer="13" from-port="0" to-layer="14" to-port="1" />
+		<edge from-layer="13" from-port="0" to-layer="287" to-port="1" />
 		<edge from-layer="14" from-port="2" to-layer="19" to-port="0" />
 		<edge from-layer="15" from-port="0" to-layer="19" to-port="1" />
 		<edge from-layer="16" from-port="0" to-layer="19" to-port="2" />
@@ -18614,8 +19340,8 @@
 		<edge from-layer="56" from-port="0" to-layer="59" to-port="2" />
 		<edge from-layer="57" from-port="0" to-layer="59" to-port="3" />
 		<edge from-layer="58" from-port="0" to-layer="59" to-port="4" />
-		<edge from-layer="59" from-port="5" to-layer="76" to-port="0" />
 		<edge from-layer="59" from-port="5" to-layer="64" to-port="0" />
+		<edge from-layer="59" from-port="5" to-layer="76" to-port="0" />
 		<edge from-layer="60" from-port="0" to-layer="61" to-port="0" />
 		<edge from-layer="61" from-port="1" to-layer="63" to-port="0" />
 		<edge from-layer="62" from-port="0" to-layer="63" to-port="1" />
@@ -18627,7 +19353,7 @@
 		<edge from-layer="68" from-port="0" to-layer="71" to-port="2" />
 		<edge from-layer="69" from-port="0" to-layer="71" to-port="3" />
 		<edge from-layer="70" from-port="0" to-layer="71" to-port="4" />
-		<edge from-layer="71" from-port="5" to-layer="1217" to-port="0" />
+		<edge from-layer="71" from-port="5" to-layer="1263" to-port="0" />
 		<edge from-layer="72" from-port="0" to-layer="73" to-port="0" />
 		<edge from-layer="73" from-port="1" to-layer="75" to-port="0" />
 		<edge from-layer="74" from-port="0" to-layer="75" to-port="1" />
@@ -18667,8 +19393,8 @@
 		<edge from-layer="108" from-port="0" to-layer="111" to-port="2" />
 		<edge from-layer="109" from-port="0" to-layer="111" to-port="3" />
 		<edge from-layer="110" from-port="0" to-layer="111" to-port="4" />
-		<edge from-layer="111" from-port="5" to-layer="116" to-port="0" />
 		<edge from-layer="111" from-port="5" to-layer="152" to-port="0" />
+		<edge from-layer="111" from-port="5" to-layer="116" to-port="0" />
 		<edge from-layer="112" from-port="0" to-layer="113" to-port="0" />
 		<edge from-layer="113" from-port="1" to-layer="115" to-port="0" />
 		<edge from-layer="114" from-port="0" to-layer="115" to-port="1" />
@@ -18714,9 +19440,9 @@
 		<edge from-layer="154" from-port="0" to-layer="157" to-port="2" />
 		<edge from-layer="155" from-port="0" to-layer="157" to-port="3" />
 		<edge from-layer="156" from-port="0" to-layer="157" to-port="4" />
-		<edge from-layer="157" from-port="5" to-layer="378" to-port="0" />
-		<edge from-layer="157" from-port="5" to-layer="162" to-port="0" />
 		<edge from-layer="157" from-port="5" to-layer="309" to-port="0" />
+		<edge from-layer="157" from-port="5" to-layer="162" to-port="0" />
+		<edge from-layer="157" from-port="5" to-layer="378" to-port="0" />
 		<edge from-layer="158" from-port="0" to-layer="159" to-port="0" />
 		<edge from-layer="159" from-port="1" to-layer="161" to-port="0" />
 		<edge from-layer="160" from-port="0" to-layer="161" to-port="1" />
@@ -18729,15 +19455,15 @@
 		<edge from-layer="167" from-port="0" to-layer="169" to-port="3" />
 		<edge from-layer="168" from-port="0" to-layer="169" to-port="4" />
 		<edge from-layer="169" from-port="5" to-layer="278" to-port="0" />
-		<edge from-layer="170" from-port="0" to-layer="1259" to-port="1" />
+		<edge from-layer="170" from-port="0" to-layer="1305" to-port="1" />
 		<edge from-layer="170" from-port="0" to-layer="196" to-port="1" />
 		<edge from-layer="170" from-port="0" to-layer="171" to-port="1" />
-		<edge from-layer="171" from-port="2" to-layer="187" to-port="0" />
 		<edge from-layer="171" from-port="2" to-layer="173" to-port="0" />
+		<edge from-layer="171" from-port="2" to-layer="187" to-port="0" />
 		<edge from-layer="172" from-port="0" to-layer="173" to-port="1" />
 		<edge from-layer="173" from-port="2" to-layer="175" to-port="0" />
-		<edge from-layer="174" from-port="0" to-layer="194" to-port="1" />
 		<edge from-layer="174" from-port="0" to-layer="175" to-port="1" />
+		<edge from-layer="174" from-port="0" to-layer="194" to-port="1" />
 		<edge from-layer="174" from-port="0" to-layer="197" to-port="1" />
 		<edge from-layer="175" from-port="2" to-layer="177" to-port="0" />
 		<edge from-layer="176" from-port="0" to-layer="177" to-port="1" />
@@ -18758,14 +19484,14 @@
 		<edge from-layer="190" from-port="0" to-layer="191" to-port="0" />
 		<edge from-layer="191" from-port="2" to-layer="192" to-port="1" />
 		<edge from-layer="192" from-port="2" to-layer="193" to-port="0" />
-		<edge from-layer="193" from-port="1" to-layer="198" to-port="0" />
 		<edge from-layer="193" from-port="1" to-layer="194" to-port="0" />
+		<edge from-layer="193" from-port="1" to-layer="198" to-port="0" />
 		<edge from-layer="194" from-port="2" to-layer="195" to-port="0" />
 		<edge from-layer="195" from-port="1" to-layer="198" to-port="1" />
 		<edge from-layer="196" from-port="2" to-layer="197" to-port="0" />
 		<edge from-layer="197" from-port="2" to-layer="198" to-port="2" />
 		<edge from-layer="198" from-port="3" to-layer="200" to-port="0" />
-		<edge from-layer="198" from-port="3" to-layer="1258" to-port="1" />
+		<edge from-layer="198" from-port="3" to-layer="1304" to-port="1" />
 		<edge from-layer="199" from-port="0" to-layer="200" to-port="1" />
 		<edge from-layer="200" from-port="2" to-layer="205" to-port="0" />
 		<edge from-layer="201" from-port="0" to-layer="205" to-port="1" />
@@ -18782,8 +19508,8 @@
 		<edge from-layer="212" from-port="0" to-layer="213" to-port="1" />
 		<edge from-layer="213" from-port="2" to-layer="215" to-port="0" />
 		<edge from-layer="214" from-port="0" to-layer="215" to-port="1" />
-		<edge from-layer="215" from-port="2" to-layer="1255" to-port="0" />
 		<edge from-layer="215" from-port="2" to-layer="217" to-port="0" />
+		<edge from-layer="215" from-port="2" to-layer="1301" to-port="0" />
 		<edge from-layer="216" from-port="0" to-layer="217" to-port="1" />
 		<edge from-layer="217" from-port="2" to-layer="222" to-port="0" />
 		<edge from-layer="218" from-port="0" to-layer="222" to-port="1" />
@@ -18834,12 +19560,12 @@
 		<edge from-layer="262" from-port="0" to-layer="265" to-port="2" />
 		<edge from-layer="263" from-port="0" to-layer="265" to-port="3" />
 		<edge from-layer="264" from-port="0" to-layer="265" to-port="4" />
-		<edge from-layer="265" from-port="5" to-layer="270" to-port="0" />
+		<edge from-layer="265" from-port="5" to-layer="1030" to-port="0" />
 		<edge from-layer="265" from-port="5" to-layer="344" to-port="1" />
-		<edge from-layer="265" from-port="5" to-layer="833" to-port="0" />
-		<edge from-layer="265" from-port="5" to-layer="984" to-port="0" />
-		<edge from-layer="265" from-port="5" to-layer="517" to-port="0" />
 		<edge from-layer="265" from-port="5" to-layer="418" to-port="0" />
+		<edge from-layer="265" from-port="5" to-layer="833" to-port="0" />
+		<edge from-layer="265" from-port="5" to-layer="517" to-port="0" />
+		<edge from-layer="265" from-port="5" to-layer="270" to-port="0" />
 		<edge from-layer="266" from-port="0" to-layer="267" to-port="0" />
 		<edge from-layer="267" from-port="1" to-layer="269" to-port="0" />
 		<edge from-layer="268" from-port="0" to-layer="269" to-port="1" />
@@ -18931,8 +19657,8 @@
 		<edge from-layer="354" from-port="0" to-layer="357" to-port="2" />
 		<edge from-layer="355" from-port="0" to-layer="357" to-port="3" />
 		<edge from-layer="356" from-port="0" to-layer="357" to-port="4" />
-		<edge from-layer="357" from-port="5" to-layer="362" to-port="0" />
 		<edge from-layer="357" from-port="5" to-layer="434" to-port="0" />
+		<edge from-layer="357" from-port="5" to-layer="362" to-port="0" />
 		<edge from-layer="358" from-port="0" to-layer="359" to-port="0" />
 		<edge from-layer="359" from-port="1" to-layer="361" to-port="0" />
 		<edge from-layer="360" from-port="0" to-layer="361" to-port="1" />
@@ -18948,7 +19674,7 @@
 		<edge from-layer="370" from-port="0" to-layer="373" to-port="2" />
 		<edge from-layer="371" from-port="0" to-layer="373" to-port="3" />
 		<edge from-layer="372" from-port="0" to-layer="373" to-port="4" />
-		<edge from-layer="373" from-port="5" to-layer="1168" to-port="0" />
+		<edge from-layer="373" from-port="5" to-layer="1214" to-port="0" />
 		<edge from-layer="374" from-port="0" to-layer="375" to-port="0" />
 		<edge from-layer="375" from-port="1" to-layer="377" to-port="0" />
 		<edge from-layer="376" from-port="0" to-layer="377" to-port="1" />
@@ -19017,9 +19743,9 @@
 		<edge from-layer="439" from-port="0" to-layer="442" to-port="2" />
 		<edge from-layer="440" from-port="0" to-layer="442" to-port="3" />
 		<edge from-layer="441" from-port="0" to-layer="442" to-port="4" />
-		<edge from-layer="442" from-port="5" to-layer="545" to-port="0" />
 		<edge from-layer="442" from-port="5" to-layer="447" to-port="0" />
 		<edge from-layer="442" from-port="5" to-layer="861" to-port="0" />
+		<edge from-layer="442" from-port="5" to-layer="545" to-port="0" />
 		<edge from-layer="443" from-port="0" to-layer="444" to-port="0" />
 		<edge from-layer="444" from-port="1" to-layer="446" to-port="0" />
 		<edge from-layer="445" from-port="0" to-layer="446" to-port="1" />
@@ -19135,7 +19861,7 @@
 		<edge from-layer="553" from-port="0" to-layer="556" to-port="2" />
 		<edge from-layer="554" from-port="0" to-layer="556" to-port="3" />
 		<edge from-layer="555" from-port="0" to-layer="556" to-port="4" />
-		<edge from-layer="556" from-port="5" to-layer="1119" to-port="0" />
+		<edge from-layer="556" from-port="5" to-layer="1165" to-port="0" />
 		<edge from-layer="557" from-port="0" to-layer="558" to-port="0" />
 		<edge from-layer="558" from-port="1" to-layer="560" to-port="0" />
 		<edge from-layer="559" from-port="0" to-layer="560" to-port="1" />
@@ -19222,8 +19948,8 @@
 		<edge from-layer="639" from-port="0" to-layer="642" to-port="2" />
 		<edge from-layer="640" from-port="0" to-layer="642" to-port="3" />
 		<edge from-layer="641" from-port="0" to-layer="642" to-port="4" />
-		<edge from-layer="642" from-port="5" to-layer="683" to-port="0" />
 		<edge from-layer="642" from-port="5" to-layer="647" to-port="0" />
+		<edge from-layer="642" from-port="5" to-layer="683" to-port="0" />
 		<edge from-layer="643" from-port="0" to-layer="644" to-port="0" />
 		<edge from-layer="644" from-port="1" to-layer="646" to-port="0" />
 		<edge from-layer="645" from-port="0" to-layer="646" to-port="1" />
@@ -19403,8 +20129,8 @@
 		<edge from-layer="817" from-port="0" to-layer="820" to-port="2" />
 		<edge from-layer="818" from-port="0" to-layer="820" to-port="3" />
 		<edge from-layer="819" from-port="0" to-layer="820" to-port="4" />
-		<edge from-layer="820" from-port="5" to-layer="825" to-port="0" />
 		<edge from-layer="820" from-port="5" to-layer="890" to-port="0" />
+		<edge from-layer="820" from-port="5" to-layer="825" to-port="0" />
 		<edge from-layer="821" from-port="0" to-layer="822" to-port="0" />
 		<edge from-layer="822" from-port="1" to-layer="824" to-port="0" />
 		<edge from-layer="823" from-port="0" to-layer="824" to-port="1" />
@@ -19453,8 +20179,8 @@
 		<edge from-layer="866" from-port="0" to-layer="869" to-port="2" />
 		<edge from-layer="867" from-port="0" to-layer="869" to-port="3" />
 		<edge from-layer="868" from-port="0" to-layer="869" to-port="4" />
+		<edge from-layer="869" from-port="5" to-layer="1058" to-port="0" />
 		<edge from-layer="869" from-port="5" to-layer="874" to-port="0" />
-		<edge from-layer="869" from-port="5" to-layer="1012" to-port="0" />
 		<edge from-layer="870" from-port="0" to-layer="871" to-port="0" />
 		<edge from-layer="871" from-port="1" to-layer="873" to-port="0" />
 		<edge from-layer="872" from-port="0" to-layer="873" to-port="1" />
@@ -19470,7 +20196,7 @@
 		<edge from-layer="882" from-port="0" to-layer="885" to-port="2" />
 		<edge from-layer="883" from-port="0" to-layer="885" to-port="3" />
 		<edge from-layer="884" from-port="0" to-layer="885" to-port="4" />
-		<edge from-layer="885" from-port="5" to-layer="1070" to-port="0" />
+		<edge from-layer="885" from-port="5" to-layer="1116" to-port="0" />
 		<edge from-layer="886" from-port="0" to-layer="887" to-port="0" />
 		<edge from-layer="887" from-port="1" to-layer="889" to-port="0" />
 		<edge from-layer="888" from-port="0" to-layer="889" to-port="1" />
@@ -19510,8 +20236,8 @@
 		<edge from-layer="922" from-port="0" to-layer="925" to-port="2" />
 		<edge from-layer="923" from-port="0" to-layer="925" to-port="3" />
 		<edge from-layer="924" from-port="0" to-layer="925" to-port="4" />
-		<edge from-layer="925" from-port="5" to-layer="930" to-port="0" />
 		<edge from-layer="925" from-port="5" to-layer="966" to-port="0" />
+		<edge from-layer="925" from-port="5" to-layer="930" to-port="0" />
 		<edge from-layer="926" from-port="0" to-layer="927" to-port="0" />
 		<edge from-layer="927" from-port="1" to-layer="929" to-port="0" />
 		<edge from-layer="928" from-port="0" to-layer="929" to-port="1" />
@@ -19557,6 +20283,7 @@
 		<edge from-layer="968" from-port="0" to-layer="971" to-port="2" />
 		<edge from-layer="969" from-port="0" to-layer="971" to-port="3" />
 		<edge from-layer="970" from-port="0" to-layer="971" to-port="4" />
+		<edge from-layer="971" from-port="5" to-layer="1012" to-port="0" />
 		<edge from-layer="971" from-port="5" to-layer="976" to-port="0" />
 		<edge from-layer="972" from-port="0" to-layer="973" to-port="0" />
 		<edge from-layer="973" from-port="1" to-layer="975" to-port="0" />
@@ -19564,298 +20291,344 @@
 		<edge from-layer="975" from-port="2" to-layer="976" to-port="1" />
 		<edge from-layer="976" from-port="2" to-layer="978" to-port="0" />
 		<edge from-layer="977" from-port="0" to-layer="978" to-port="1" />
-		<edge from-layer="978" from-port="2" to-layer="983" to-port="0" />
-		<edge from-layer="979" from-port="0" to-layer="983" to-port="1" />
-		<edge from-layer="980" from-port="0" to-layer="983" to-port="2" />
-		<edge from-layer="981" from-port="0" to-layer="983" to-port="3" />
-		<edge from-layer="982" from-port="0" to-layer="983" to-port="4" />
-		<edge from-layer="983" from-port="5" to-layer="1002" to-port="0" />
-		<edge from-layer="984" from-port="1" to-layer="989" to-port="0" />
-		<edge from-layer="985" from-port="0" to-layer="989" to-port="1" />
-		<edge from-layer="986" from-port="0" to-layer="989" to-port="2" />
-		<edge from-layer="987" from-port="0" to-layer="989" to-port="3" />
-		<edge from-layer="988" from-port="0" to-layer="989" to-port="4" />
-		<edge from-layer="989" from-port="5" to-layer="994" to-port="0" />
-		<edge from-layer="990" from-port="0" to-layer="991" to-port="0" />
-		<edge from-layer="991" from-port="1" to-layer="993" to-port="0" />
-		<edge from-layer="992" from-port="0" to-layer="993" to-port="1" />
+		<edge from-layer="978" from-port="2" to-layer="979" to-port="1" />
+		<edge from-layer="979" from-port="2" to-layer="980" to-port="1" />
+		<edge from-layer="980" from-port="2" to-layer="985" to-port="0" />
+		<edge from-layer="981" from-port="0" to-layer="985" to-port="1" />
+		<edge from-layer="982" from-port="0" to-layer="985" to-port="2" />
+		<edge from-layer="983" from-port="0" to-layer="985" to-port="3" />
+		<edge from-layer="984" from-port="0" to-layer="985" to-port="4" />
+		<edge from-layer="985" from-port="5" to-layer="990" to-port="0" />
+		<edge from-layer="986" from-port="0" to-layer="987" to-port="0" />
+		<edge from-layer="987" from-port="1" to-layer="989" to-port="0" />
+		<edge from-layer="988" from-port="0" to-layer="989" to-port="1" />
+		<edge from-layer="989" from-port="2" to-layer="990" to-port="1" />
+		<edge from-layer="990" from-port="2" to-layer="992" to-port="0" />
+		<edge from-layer="991" from-port="0" to-layer="992" to-port="1" />
+		<edge from-layer="992" from-port="2" to-layer="993" to-port="1" />
 		<edge from-layer="993" from-port="2" to-layer="994" to-port="1" />
-		<edge from-layer="994" from-port="2" to-layer="996" to-port="0" />
-		<edge from-layer="995" from-port="0" to-layer="996" to-port="1" />
-		<edge from-layer="996" from-port="2" to-layer="1001" to-port="0" />
-		<edge from-layer="997" from-port="0" to-layer="1001" to-port="1" />
-		<edge from-layer="998" from-port="0" to-layer="1001" to-port="2" />
-		<edge from-layer="999" from-port="0" to-layer="1001" to-port="3" />
-		<edge from-layer="1000" from-port="0" to-layer="1001" to-port="4" />
-		<edge from-layer="1001" from-port="5" to-layer="1002" to-port="1" />
-		<edge from-layer="1002" from-port="2" to-layer="1007" to-port="0" />
-		<edge from-layer="1003" from-port="0" to-layer="1007" to-port="1" />
-		<edge from-layer="1004" from-port="0" to-layer="1007" to-port="2" />
-		<edge from-layer="1005" from-port="0" to-layer="1007" to-port="3" />
-		<edge from-layer="1006" from-port="0" to-layer="1007" to-port="4" />
-		<edge from-layer="1007" from-port="5" to-layer="1031" to-port="0" />
-		<edge from-layer="1008" from-port="0" to-layer="1009" to-port="0" />
-		<edge from-layer="1009" from-port="1" to-layer="1011" to-port="0" />
-		<edge from-layer="1010" from-port="0" to-layer="1011" to-port="1" />
-		<edge from-layer="1011" from-port="2" to-layer="1012" to-port="1" />
-		<edge from-layer="1012" from-port="2" to-layer="1014" to-port="0" />
-		<edge from-layer="1013" from-port="0" to-layer="1014" to-port="1" />
-		<edge from-layer="1014" from-port="2" to-layer="1015" to-port="0" />
-		<edge from-layer="1015" from-port="1" to-layer="1020" to-port="0" />
-		<edge from-layer="1016" from-port="0" to-layer="1020" to-port="1" />
-		<edge from-layer="1017" from-port="0" to-layer="1020" to-port="2" />
-		<edge from-layer="1018" from-port="0" to-layer="1020" to-port="3" />
-		<edge from-layer="1019" from-port="0" to-layer="1020" to-port="4" />
-		<edge from-layer="1020" from-port="5" to-layer="1025" to-port="0" />
-		<edge from-layer="1021" from-port="0" to-layer="1022" to-port="0" />
-		<edge from-layer="1022" from-port="1" to-layer="1024" to-port="0" />
+		<edge from-layer="994" from-port="2" to-layer="999" to-port="0" />
+		<edge from-layer="995" from-port="0" to-layer="999" to-port="1" />
+		<edge from-layer="996" from-port="0" to-layer="999" to-port="2" />
+		<edge from-layer="997" from-port="0" to-layer="999" to-port="3" />
+		<edge from-layer="998" from-port="0" to-layer="999" to-port="4" />
+		<edge from-layer="999" from-port="5" to-layer="1004" to-port="0" />
+		<edge from-layer="1000" from-port="0" to-layer="1001" to-port="0" />
+		<edge from-layer="1001" from-port="1" to-layer="1003" to-port="0" />
+		<edge from-layer="1002" from-port="0" to-layer="1003" to-port="1" />
+		<edge from-layer="1003" from-port="2" to-layer="1004" to-port="1" />
+		<edge from-layer="1004" from-port="2" to-layer="1006" to-port="0" />
+		<edge from-layer="1005" from-port="0" to-layer="1006" to-port="1" />
+		<edge from-layer="1006" from-port="2" to-layer="1011" to-port="0" />
+		<edge from-layer="1007" from-port="0" to-layer="1011" to-port="1" />
+		<edge from-layer="1008" from-port="0" to-layer="1011" to-port="2" />
+		<edge from-layer="1009" from-port="0" to-layer="1011" to-port="3" />
+		<edge from-layer="1010" from-port="0" to-layer="1011" to-port="4" />
+		<edge from-layer="1011" from-port="5" to-layer="1012" to-port="1" />
+		<edge from-layer="1012" from-port="2" to-layer="1017" to-port="0" />
+		<edge from-layer="1013" from-port="0" to-layer="1017" to-port="1" />
+		<edge from-layer="1014" from-port="0" to-layer="1017" to-port="2" />
+		<edge from-layer="1015" from-port="0" to-layer="1017" to-port="3" />
+		<edge from-layer="1016" from-port="0" to-layer="1017" to-port="4" />
+		<edge from-layer="1017" from-port="5" to-layer="1022" to-port="0" />
+		<edge from-layer="1018" from-port="0" to-layer="1019" to-port="0" />
+		<edge from-layer="1019" from-port="1" to-layer="1021" to-port="0" />
+		<edge from-layer="1020" from-port="0" to-layer="1021" to-port="1" />
+		<edge from-layer="1021" from-port="2" to-layer="1022" to-port="1" />
+		<edge from-layer="1022" from-port="2" to-layer="1024" to-port="0" />
 		<edge from-layer="1023" from-port="0" to-layer="1024" to-port="1" />
-		<edge from-layer="1024" from-port="2" to-layer="1025" to-port="1" />
-		<edge from-layer="1025" from-port="2" to-layer="1030" to-port="0" />
-		<edge from-layer="1026" from-port="0" to-layer="1030" to-port="1" />
-		<edge from-layer="1027" from-port="0" to-layer="1030" to-port="2" />
-		<edge from-layer="1028" from-port="0" to-layer="1030" to-port="3" />
-		<edge from-layer="1029" from-port="0" to-layer="1030" to-port="4" />
-		<edge from-layer="1030" from-port="5" to-layer="1031" to-port="1" />
-		<edge from-layer="1031" from-port="2" to-layer="1032" to-port="0" />
-		<edge from-layer="1032" from-port="1" to-layer="1037" to-port="0" />
-		<edge from-layer="1033" from-port="0" to-layer="1037" to-port="1" />
-		<edge from-layer="1034" from-port="0" to-layer="1037" to-port="2" />
-		<edge from-layer="1035" from-port="0" to-layer="1037" to-port="3" />
-		<edge from-layer="1036" from-port="0" to-layer="1037" to-port="4" />
-		<edge from-layer="1037" from-port="5" to-layer="1042" to-port="0" />
-		<edge from-layer="1038" from-port="0" to-layer="1039" to-port="0" />
-		<edge from-layer="1039" from-port="1" to-layer="1041" to-port="0" />
-		<edge from-layer="1040" from-port="0" to-layer="1041" to-port="1" />
-		<edge from-layer="1041" from-port="2" to-layer="1042" to-port="1" />
-		<edge from-layer="1042" from-port="2" to-layer="1044" to-port="0" />
-		<edge from-layer="1043" from-port="0" to-layer="1044" to-port="1" />
-		<edge from-layer="1044" from-port="2" to-layer="1045" to-port="0" />
-		<edge from-layer="1045" from-port="1" to-layer="1050" to-port="0" />
-		<edge from-layer="1046" from-port="0" to-layer="1050" to-port="1" />
-		<edge from-layer="1047" from-port="0" to-layer="1050" to-port="2" />
-		<edge from-layer="1048" from-port="0" to-layer="1050" to-port="3" />
-		<edge from-layer="1049" from-port="0" to-layer="1050" to-port="4" />
-		<edge from-layer="1050" from-port="5" to-layer="1055" to-port="0" />
-		<edge from-layer="1051" from-port="0" to-layer="1052" to-port="0" />
-		<edge from-layer="1052" from-port="1" to-layer="1054" to-port="0" />
-		<edge from-layer="1053" from-port="0" to-layer="1054" to-port="1" />
-		<edge from-layer="1054" from-port="2" to-layer="1055" to-port="1" />
-		<edge from-layer="1055" from-port="2" to-layer="1057" to-port="0" />
+		<edge from-layer="1024" from-port="2" to-layer="1029" to-port="0" />
+		<edge from-layer="1025" from-port="0" to-layer="1029" to-port="1" />
+		<edge from-layer="1026" from-port="0" to-layer="1029" to-port="2" />
+		<edge from-layer="1027" from-port="0" to-layer="1029" to-port="3" />
+		<edge from-layer="1028" from-port="0" to-layer="1029" to-port="4" />
+		<edge from-layer="1029" from-port="5" to-layer="1048" to-port="0" />
+		<edge from-layer="1030" from-port="1" to-layer="1035" to-port="0" />
+		<edge from-layer="1031" from-port="0" to-layer="1035" to-port="1" />
+		<edge from-layer="1032" from-port="0" to-layer="1035" to-port="2" />
+		<edge from-layer="1033" from-port="0" to-layer="1035" to-port="3" />
+		<edge from-layer="1034" from-port="0" to-layer="1035" to-port="4" />
+		<edge from-layer="1035" from-port="5" to-layer="1040" to-port="0" />
+		<edge from-layer="1036" from-port="0" to-layer="1037" to-port="0" />
+		<edge from-layer="1037" from-port="1" to-layer="1039" to-port="0" />
+		<edge from-layer="1038" from-port="0" to-layer="1039" to-port="1" />
+		<edge from-layer="1039" from-port="2" to-layer="1040" to-port="1" />
+		<edge from-layer="1040" from-port="2" to-layer="1042" to-port="0" />
+		<edge from-layer="1041" from-port="0" to-layer="1042" to-port="1" />
+		<edge from-layer="1042" from-port="2" to-layer="1047" to-port="0" />
+		<edge from-layer="1043" from-port="0" to-layer="1047" to-port="1" />
+		<edge from-layer="1044" from-port="0" to-layer="1047" to-port="2" />
+		<edge from-layer="1045" from-port="0" to-layer="1047" to-port="3" />
+		<edge from-layer="1046" from-port="0" to-layer="1047" to-port="4" />
+		<edge from-layer="1047" from-port="5" to-layer="1048" to-port="1" />
+		<edge from-layer="1048" from-port="2" to-layer="1053" to-port="0" />
+		<edge from-layer="1049" from-port="0" to-layer="1053" to-port="1" />
+		<edge from-layer="1050" from-port="0" to-layer="1053" to-port="2" />
+		<edge from-layer="1051" from-port="0" to-layer="1053" to-port="3" />
+		<edge from-layer="1052" from-port="0" to-layer="1053" to-port="4" />
+		<edge from-layer="1053" from-port="5" to-layer="1077" to-port="0" />
+		<edge from-layer="1054" from-port="0" to-layer="1055" to-port="0" />
+		<edge from-layer="1055" from-port="1" to-layer="1057" to-port="0" />
 		<edge from-layer="1056" from-port="0" to-layer="1057" to-port="1" />
-		<edge from-layer="1057" from-port="2" to-layer="1062" to-port="0" />
-		<edge from-layer="1058" from-port="0" to-layer="1062" to-port="1" />
-		<edge from-layer="1059" from-port="0" to-layer="1062" to-port="2" />
-		<edge from-layer="1060" from-port="0" to-layer="1062" to-port="3" />
-		<edge from-layer="1061" from-port="0" to-layer="1062" to-port="4" />
-		<edge from-layer="1062" from-port="5" to-layer="1064" to-port="0" />
-		<edge from-layer="1063" from-port="0" to-layer="1211" to-port="1" />
-		<edge from-layer="1063" from-port="0" to-layer="1257" to-port="1" />
-		<edge from-layer="1063" from-port="0" to-layer="1162" to-port="1" />
-		<edge from-layer="1063" from-port="0" to-layer="1113" to-port="1" />
-		<edge from-layer="1063" from-port="0" to-layer="1064" to-port="1" />
-		<edge from-layer="1064" from-port="2" to-layer="1069" to-port="0" />
-		<edge from-layer="1065" from-port="0" to-layer="1069" to-port="1" />
-		<edge from-layer="1066" from-port="0" to-layer="1069" to-port="2" />
-		<edge from-layer="1067" from-port="0" to-layer="1069" to-port="3" />
-		<edge from-layer="1068" from-port="0" to-layer="1069" to-port="4" />
-		<edge from-layer="1069" from-port="5" to-layer="1070" to-port="1" />
-		<edge from-layer="1070" from-port="2" to-layer="1076" to-port="0" />
-		<edge from-layer="1070" from-port="2" to-layer="1075" to-port="0" />
-		<edge from-layer="1071" from-port="0" to-layer="1075" to-port="1" />
-		<edge from-layer="1072" from-port="0" to-layer="1075" to-port="2" />
-		<edge from-layer="1073" from-port="0" to-layer="1075" to-port="3" />
-		<edge from-layer="1074" from-port="0" to-layer="1075" to-port="4" />
-		<edge from-layer="1075" from-port="5" to-layer="1094" to-port="0" />
-		<edge from-layer="1076" from-port="1" to-layer="1081" to-port="0" />
-		<edge from-layer="1077" from-port="0" to-layer="1081" to-port="1" />
-		<edge from-layer="1078" from-port="0" to-layer="1081" to-port="2" />
-		<edge from-layer="1079" from-port="0" to-layer="1081" to-port="3" />
-		<edge from-layer="1080" from-port="0" to-layer="1081" to-port="4" />
-		<edge from-layer="1081" from-port="5" to-layer="1086" to-port="0" />
-		<edge from-layer="1082" from-port="0" to-layer="1083" to-port="0" />
-		<edge from-layer="1083" from-port="1" to-layer="1085" to-port="0" />
-		<edge from-layer="1084" from-port="0" to-layer="1085" to-port="1" />
-		<edge from-layer="1085" from-port="2" to-layer="1086" to-port="1" />
-		<edge from-layer="1086" from-port="2" to-layer="1088" to-port="0" />
-		<edge from-layer="1087" from-port="0" to-layer="1088" to-port="1" />
-		<edge from-layer="1088" from-port="2" to-layer="1093" to-port="0" />
-		<edge from-layer="1089" from-port="0" to-layer="1093" to-port="1" />
-		<edge from-layer="1090" from-port="0" to-layer="1093" to-port="2" />
-		<edge from-layer="1091" from-port="0" to-layer="1093" to-port="3" />
-		<edge from-layer="1092" from-port="0" to-layer="1093" to-port="4" />
-		<edge from-layer="1093" from-port="5" to-layer="1094" to-port="1" />
-		<edge from-layer="1094" from-port="2" to-layer="1095" to-port="0" />
-		<edge from-layer="1095" from-port="1" to-layer="1100" to-port="0" />
-		<edge from-layer="1096" from-port="0" to-layer="1100" to-port="1" />
-		<edge from-layer="1097" from-port="0" to-layer="1100" to-port="2" />
-		<edge from-layer="1098" from-port="0" to-layer="1100" to-port="3" />
-		<edge from-layer="1099" from-port="0" to-layer="1100" to-port="4" />
-		<edge from-layer="1100" from-port="5" to-layer="1105" to-port="0" />
-		<edge from-layer="1101" from-port="0" to-layer="1102" to-port="0" />
-		<edge from-layer="1102" from-port="1" to-layer="1104" to-port="0" />
-		<edge from-layer="1103" from-port="0" to-layer="1104" to-port="1" />
-		<edge from-layer="1104" from-port="2" to-layer="1105" to-port="1" />
-		<edge from-layer="1105" from-port="2" to-layer="1107" to-port="0" />
-		<edge from-layer="1106" from-port="0" to-layer="1107" to-port="1" />
-		<edge from-layer="1107" from-port="2" to-layer="1112" to-port="0" />
-		<edge from-layer="1108" from-port="0" to-layer="1112" to-port="1" />
-		<edge from-layer="1109" from-port="0" to-layer="1112" to-port="2" />
-		<edge from-layer="1110" from-port="0" to-layer="1112" to-port="3" />
-		<edge from-layer="1111" from-port="0" to-layer="1112" to-port="4" />
-		<edge from-layer="1112" from-port="5" to-layer="1113" to-port="0" />
-		<edge from-layer="1113" from-port="2" to-layer="1118" to-port="0" />
-		<edge from-layer="1114" from-port="0" to-layer="1118" to-port="1" />
-		<edge from-layer="1115" from-port="0" to-layer="1118" to-port="2" />
-		<edge from-layer="1116" from-port="0" to-layer="1118" to-port="3" />
-		<edge from-layer="1117" from-port="0" to-layer="1118" to-port="4" />
-		<edge from-layer="1118" from-port="5" to-layer="1119" to-port="1" />
-		<edge from-layer="1119" from-port="2" to-layer="1125" to-port="0" />
-		<edge from-layer="1119" from-port="2" to-layer="1124" to-port="0" />
-		<edge from-layer="1120" from-port="0" to-layer="1124" to-port="1" />
-		<edge from-layer="1121" from-port="0" to-layer="1124" to-port="2" />
-		<edge from-layer="1122" from-port="0" to-layer="1124" to-port="3" />
-		<edge from-layer="1123" from-port="0" to-layer="1124" to-port="4" />
-		<edge from-layer="1124" from-port="5" to-layer="1143" to-port="0" />
-		<edge from-layer="1125" from-port="1" to-layer="1130" to-port="0" />
-		<edge from-layer="1126" from-port="0" to-layer="1130" to-port="1" />
-		<edge from-layer="1127" from-port="0" to-layer="1130" to-port="2" />
-		<edge from-layer="1128" from-port="0" to-layer="1130" to-port="3" />
-		<edge from-layer="1129" from-port="0" to-layer="1130" to-port="4" />
-		<edge from-layer="1130" from-port="5" to-layer="1135" to-port="0" />
-		<edge from-layer="1131" from-port="0" to-layer="1132" to-port="0" />
-		<edge from-layer="1132" from-port="1" to-layer="1134" to-port="0" />
+		<edge from-layer="1057" from-port="2" to-layer="1058" to-port="1" />
+		<edge from-layer="1058" from-port="2" to-layer="1060" to-port="0" />
+		<edge from-layer="1059" from-port="0" to-layer="1060" to-port="1" />
+		<edge from-layer="1060" from-port="2" to-layer="1061" to-port="0" />
+		<edge from-layer="1061" from-port="1" to-layer="1066" to-port="0" />
+		<edge from-layer="1062" from-port="0" to-layer="1066" to-port="1" />
+		<edge from-layer="1063" from-port="0" to-layer="1066" to-port="2" />
+		<edge from-layer="1064" from-port="0" to-layer="1066" to-port="3" />
+		<edge from-layer="1065" from-port="0" to-layer="1066" to-port="4" />
+		<edge from-layer="1066" from-port="5" to-layer="1071" to-port="0" />
+		<edge from-layer="1067" from-port="0" to-layer="1068" to-port="0" />
+		<edge from-layer="1068" from-port="1" to-layer="1070" to-port="0" />
+		<edge from-layer="1069" from-port="0" to-layer="1070" to-port="1" />
+		<edge from-layer="1070" from-port="2" to-layer="1071" to-port="1" />
+		<edge from-layer="1071" from-port="2" to-layer="1076" to-port="0" />
+		<edge from-layer="1072" from-port="0" to-layer="1076" to-port="1" />
+		<edge from-layer="1073" from-port="0" to-layer="1076" to-port="2" />
+		<edge from-layer="1074" from-port="0" to-layer="1076" to-port="3" />
+		<edge from-layer="1075" from-port="0" to-layer="1076" to-port="4" />
+		<edge from-layer="1076" from-port="5" to-layer="1077" to-port="1" />
+		<edge from-layer="1077" from-port="2" to-layer="1078" to-port="0" />
+		<edge from-layer="1078" from-port="1" to-layer="1083" to-port="0" />
+		<edge from-layer="1079" from-port="0" to-layer="1083" to-port="1" />
+		<edge from-layer="1080" from-port="0" to-layer="1083" to-port="2" />
+		<edge from-layer="1081" from-port="0" to-layer="1083" to-port="3" />
+		<edge from-layer="1082" from-port="0" to-layer="1083" to-port="4" />
+		<edge from-layer="1083" from-port="5" to-layer="1088" to-port="0" />
+		<edge from-layer="1084" from-port="0" to-layer="1085" to-port="0" />
+		<edge from-layer="1085" from-port="1" to-layer="1087" to-port="0" />
+		<edge from-layer="1086" from-port="0" to-layer="1087" to-port="1" />
+		<edge from-layer="1087" from-port="2" to-layer="1088" to-port="1" />
+		<edge from-layer="1088" from-port="2" to-layer="1090" to-port="0" />
+		<edge from-layer="1089" from-port="0" to-layer="1090" to-port="1" />
+		<edge from-layer="1090" from-port="2" to-layer="1091" to-port="0" />
+		<edge from-layer="1091" from-port="1" to-layer="1096" to-port="0" />
+		<edge from-layer="1092" from-port="0" to-layer="1096" to-port="1" />
+		<edge from-layer="1093" from-port="0" to-layer="1096" to-port="2" />
+		<edge from-layer="1094" from-port="0" to-layer="1096" to-port="3" />
+		<edge from-layer="1095" from-port="0" to-layer="1096" to-port="4" />
+		<edge from-layer="1096" from-port="5" to-layer="1101" to-port="0" />
+		<edge from-layer="1097" from-port="0" to-layer="1098" to-port="0" />
+		<edge from-layer="1098" from-port="1" to-layer="1100" to-port="0" />
+		<edge from-layer="1099" from-port="0" to-layer="1100" to-port="1" />
+		<edge from-layer="1100" from-port="2" to-layer="1101" to-port="1" />
+		<edge from-layer="1101" from-port="2" to-layer="1103" to-port="0" />
+		<edge from-layer="1102" from-port="0" to-layer="1103" to-port="1" />
+		<edge from-layer="1103" from-port="2" to-layer="1108" to-port="0" />
+		<edge from-layer="1104" from-port="0" to-layer="1108" to-port="1" />
+		<edge from-layer="1105" from-port="0" to-layer="1108" to-port="2" />
+		<edge from-layer="1106" from-port="0" to-layer="1108" to-port="3" />
+		<edge from-layer="1107" from-port="0" to-layer="1108" to-port="4" />
+		<edge from-layer="1108" from-port="5" to-layer="1110" to-port="0" />
+		<edge from-layer="1109" from-port="0" to-layer="1303" to-port="1" />
+		<edge from-layer="1109" from-port="0" to-layer="1257" to-port="1" />
+		<edge from-layer="1109" from-port="0" to-layer="1208" to-port="1" />
+		<edge from-layer="1109" from-port="0" to-layer="1159" to-port="1" />
+		<edge from-layer="1109" from-port="0" to-layer="1110" to-port="1" />
+		<edge from-layer="1110" from-port="2" to-layer="1115" to-port="0" />
+		<edge from-layer="1111" from-port="0" to-layer="1115" to-port="1" />
+		<edge from-layer="1112" from-port="0" to-layer="1115" to-port="2" />
+		<edge from-layer="1113" from-port="0" to-layer="1115" to-port="3" />
+		<edge from-layer="1114" from-port="0" to-layer="1115" to-port="4" />
+		<edge from-layer="1115" from-port="5" to-layer="1116" to-port="1" />
+		<edge from-layer="1116" from-port="2" to-layer="1122" to-port="0" />
+		<edge from-layer="1116" from-port="2" to-layer="1121" to-port="0" />
+		<edge from-layer="1117" from-port="0" to-layer="1121" to-port="1" />
+		<edge from-layer="1118" from-port="0" to-layer="1121" to-port="2" />
+		<edge from-layer="1119" from-port="0" to-layer="1121" to-port="3" />
+		<edge from-layer="1120" from-port="0" to-layer="1121" to-port="4" />
+		<edge from-layer="1121" from-port="5" to-layer="1140" to-port="0" />
+		<edge from-layer="1122" from-port="1" to-layer="1127" to-port="0" />
+		<edge from-layer="1123" from-port="0" to-layer="1127" to-port="1" />
+		<edge from-layer="1124" from-port="0" to-layer="1127" to-port="2" />
+		<edge from-layer="1125" from-port="0" to-layer="1127" to-port="3" />
+		<edge from-layer="1126" from-port="0" to-layer="1127" to-port="4" />
+		<edge from-layer="1127" from-port="5" to-layer="1132" to-port="0" />
+		<edge from-layer="1128" from-port="0" to-layer="1129" to-port="0" />
+		<edge from-layer="1129" from-port="1" to-layer="1131" to-port="0" />
+		<edge from-layer="1130" from-port="0" to-layer="1131" to-port="1" />
+		<edge from-layer="1131" from-port="2" to-layer="1132" to-port="1" />
+		<edge from-layer="1132" from-port="2" to-layer="1134" to-port="0" />
 		<edge from-layer="1133" from-port="0" to-layer="1134" to-port="1" />
-		<edge from-layer="1134" from-port="2" to-layer="1135" to-port="1" />
-		<edge from-layer="1135" from-port="2" to-layer="1137" to-port="0" />
-		<edge from-layer="1136" from-port="0" to-layer="1137" to-port="1" />
-		<edge from-layer="1137" from-port="2" to-layer="1142" to-port="0" />
-		<edge from-layer="1138" from-port="0" to-layer="1142" to-port="1" />
-		<edge from-layer="1139" from-port="0" to-layer="1142" to-port="2" />
-		<edge from-layer="1140" from-port="0" to-layer="1142" to-port="3" />
-		<edge from-layer="1141" from-port="0" to-layer="1142" to-port="4" />
-		<edge from-layer="1142" from-port="5" to-layer="1143" to-port="1" />
-		<edge from-layer="1143" from-port="2" to-layer="1144" to-port="0" />
-		<edge from-layer="1144" from-port="1" to-layer="1149" to-port="0" />
-		<edge from-layer="1145" from-port="0" to-layer="1149" to-port="1" />
-		<edge from-layer="1146" from-port="0" to-layer="1149" to-port="2" />
-		<edge from-layer="1147" from-port="0" to-layer="1149" to-port="3" />
-		<edge from-layer="1148" from-port="0" to-layer="1149" to-port="4" />
-		<edge from-layer="1149" from-port="5" to-layer="1154" to-port="0" />
-		<edge from-layer="1150" from-port="0" to-layer="1151" to-port="0" />
-		<edge from-layer="1151" from-port="1" to-layer="1153" to-port="0" />
+		<edge from-layer="1134" from-port="2" to-layer="1139" to-port="0" />
+		<edge from-layer="1135" from-port="0" to-layer="1139" to-port="1" />
+		<edge from-layer="1136" from-port="0" to-layer="1139" to-port="2" />
+		<edge from-layer="1137" from-port="0" to-layer="1139" to-port="3" />
+		<edge from-layer="1138" from-port="0" to-layer="1139" to-port="4" />
+		<edge from-layer="1139" from-port="5" to-layer="1140" to-port="1" />
+		<edge from-layer="1140" from-port="2" to-layer="1141" to-port="0" />
+		<edge from-layer="1141" from-port="1" to-layer="1146" to-port="0" />
+		<edge from-layer="1142" from-port="0" to-layer="1146" to-port="1" />
+		<edge from-layer="1143" from-port="0" to-layer="1146" to-port="2" />
+		<edge from-layer="1144" from-port="0" to-layer="1146" to-port="3" />
+		<edge from-layer="1145" from-port="0" to-layer="1146" to-port="4" />
+		<edge from-layer="1146" from-port="5" to-layer="1151" to-port="0" />
+		<edge from-layer="1147" from-port="0" to-layer="1148" to-port="0" />
+		<edge from-layer="1148" from-port="1" to-layer="1150" to-port="0" />
+		<edge from-layer="1149" from-port="0" to-layer="1150" to-port="1" />
+		<edge from-layer="1150" from-port="2" to-layer="1151" to-port="1" />
+		<edge from-layer="1151" from-port="2" to-layer="1153" to-port="0" />
 		<edge from-layer="1152" from-port="0" to-layer="1153" to-port="1" />
-		<edge from-layer="1153" from-port="2" to-layer="1154" to-port="1" />
-		<edge from-layer="1154" from-port="2" to-layer="1156" to-port="0" />
-		<edge from-layer="1155" from-port="0" to-layer="1156" to-port="1" />
-		<edge from-layer="1156" from-port="2" to-layer="1161" to-port="0" />
-		<edge from-layer="1157" from-port="0" to-layer="1161" to-port="1" />
-		<edge from-layer="1158" from-port="0" to-layer="1161" to-port="2" />
-		<edge from-layer="1159" from-port="0" to-layer="1161" to-port="3" />
-		<edge from-layer="1160" from-port="0" to-layer="1161" to-port="4" />
-		<edge from-layer="1161" from-port="5" to-layer="1162" to-port="0" />
-		<edge from-layer="1162" from-port="2" to-layer="1167" to-port="0" />
-		<edge from-layer="1163" from-port="0" to-layer="1167" to-port="1" />
-		<edge from-layer="1164" from-port="0" to-layer="1167" to-port="2" />
-		<edge from-layer="1165" from-port="0" to-layer="1167" to-port="3" />
-		<edge from-layer="1166" from-port="0" to-layer="1167" to-port="4" />
-		<edge from-layer="1167" from-port="5" to-layer="1168" to-port="1" />
-		<edge from-layer="1168" from-port="2" to-layer="1173" to-port="0" />
-		<edge from-layer="1168" from-port="2" to-layer="1174" to-port="0" />
-		<edge from-layer="1169" from-port="0" to-layer="1173" to-port="1" />
-		<edge from-layer="1170" from-port="0" to-layer="1173" to-port="2" />
-		<edge from-layer="1171" from-port="0" to-layer="1173" to-port="3" />
-		<edge from-layer="1172" from-port="0" to-layer="1173" to-port="4" />
-		<edge from-layer="1173" from-port="5" to-layer="1192" to-port="0" />
-		<edge from-layer="1174" from-port="1" to-layer="1179" to-port="0" />
-		<edge from-layer="1175" from-port="0" to-layer="1179" to-port="1" />
-		<edge from-layer="1176" from-port="0" to-layer="1179" to-port="2" />
-		<edge from-layer="1177" from-port="0" to-layer="1179" to-port="3" />
-		<edge from-layer="1178" from-port="0" to-layer="1179" to-port="4" />
-		<edge from-layer="1179" from-port="5" to-layer="1184" to-port="0" />
-		<edge from-layer="1180" from-port="0" to-layer="1181" to-port="0" />
-		<edge from-layer="1181" from-port="1" to-layer="1183" to-port="0" />
+		<edge from-layer="1153" from-port="2" to-layer="1158" to-port="0" />
+		<edge from-layer="1154" from-port="0" to-layer="1158" to-port="1" />
+		<edge from-layer="1155" from-port="0" to-layer="1158" to-port="2" />
+		<edge from-layer="1156" from-port="0" to-layer="1158" to-port="3" />
+		<edge from-layer="1157" from-port="0" to-layer="1158" to-port="4" />
+		<edge from-layer="1158" from-port="5" to-layer="1159" to-port="0" />
+		<edge from-layer="1159" from-port="2" to-layer="1164" to-port="0" />
+		<edge from-layer="1160" from-port="0" to-layer="1164" to-port="1" />
+		<edge from-layer="1161" from-port="0" to-layer="1164" to-port="2" />
+		<edge from-layer="1162" from-port="0" to-layer="1164" to-port="3" />
+		<edge from-layer="1163" from-port="0" to-layer="1164" to-port="4" />
+		<edge from-layer="1164" from-port="5" to-layer="1165" to-port="1" />
+		<edge from-layer="1165" from-port="2" to-layer="1170" to-port="0" />
+		<edge from-layer="1165" from-port="2" to-layer="1171" to-port="0" />
+		<edge from-layer="1166" from-port="0" to-layer="1170" to-port="1" />
+		<edge from-layer="1167" from-port="0" to-layer="1170" to-port="2" />
+		<edge from-layer="1168" from-port="0" to-layer="1170" to-port="3" />
+		<edge from-layer="1169" from-port="0" to-layer="1170" to-port="4" />
+		<edge from-layer="1170" from-port="5" to-layer="1189" to-port="0" />
+		<edge from-layer="1171" from-port="1" to-layer="1176" to-port="0" />
+		<edge from-layer="1172" from-port="0" to-layer="1176" to-port="1" />
+		<edge from-layer="1173" from-port="0" to-layer="1176" to-port="2" />
+		<edge from-layer="1174" from-port="0" to-layer="1176" to-port="3" />
+		<edge from-layer="1175" from-port="0" to-layer="1176" to-port="4" />
+		<edge from-layer="1176" from-port="5" to-layer="1181" to-port="0" />
+		<edge from-layer="1177" from-port="0" to-layer="1178" to-port="0" />
+		<edge from-layer="1178" from-port="1" to-layer="1180" to-port="0" />
+		<edge from-layer="1179" from-port="0" to-layer="1180" to-port="1" />
+		<edge from-layer="1180" from-port="2" to-layer="1181" to-port="1" />
+		<edge from-layer="1181" from-port="2" to-layer="1183" to-port="0" />
 		<edge from-layer="1182" from-port="0" to-layer="1183" to-port="1" />
-		<edge from-layer="1183" from-port="2" to-layer="1184" to-port="1" />
-		<edge from-layer="1184" from-port="2" to-layer="1186" to-port="0" />
-		<edge from-layer="1185" from-port="0" to-layer="1186" to-port="1" />
-		<edge from-layer="1186" from-port="2" to-layer="1191" to-port="0" />
-		<edge from-layer="1187" from-port="0" to-layer="1191" to-port="1" />
-		<edge from-layer="1188" from-port="0" to-layer="1191" to-port="2" />
-		<edge from-layer="1189" from-port="0" to-layer="1191" to-port="3" />
-		<edge from-layer="1190" from-port="0" to-layer="1191" to-port="4" />
-		<edge from-layer="1191" from-port="5" to-layer="1192" to-port="1" />
-		<edge from-layer="1192" from-port="2" to-layer="1193" to-port="0" />
-		<edge from-layer="1193" from-port="1" to-layer="1198" to-port="0" />
-		<edge from-layer="1193" from-port="1" to-layer="1251" to-port="0" />
-		<edge from-layer="1194" from-port="0" to-layer="1198" to-port="1" />
-		<edge from-layer="1195" from-port="0" to-layer="1198" to-port="2" />
-		<edge from-layer="1196" from-port="0" to-layer="1198" to-port="3" />
-		<edge from-layer="1197" from-port="0" to-layer="1198" to-port="4" />
-		<edge from-layer="1198" from-port="5" to-layer="1203" to-port="0" />
-		<edge from-layer="1199" from-port="0" to-layer="1200" to-port="0" />
-		<edge from-layer="1200" from-port="1" to-layer="1202" to-port="0" />
+		<edge from-layer="1183" from-port="2" to-layer="1188" to-port="0" />
+		<edge from-layer="1184" from-port="0" to-layer="1188" to-port="1" />
+		<edge from-layer="1185" from-port="0" to-layer="1188" to-port="2" />
+		<edge from-layer="1186" from-port="0" to-layer="1188" to-port="3" />
+		<edge from-layer="1187" from-port="0" to-layer="1188" to-port="4" />
+		<edge from-layer="1188" from-port="5" to-layer="1189" to-port="1" />
+		<edge from-layer="1189" from-port="2" to-layer="1190" to-port="0" />
+		<edge from-layer="1190" from-port="1" to-layer="1195" to-port="0" />
+		<edge from-layer="1191" from-port="0" to-layer="1195" to-port="1" />
+		<edge from-layer="1192" from-port="0" to-layer="1195" to-port="2" />
+		<edge from-layer="1193" from-port="0" to-layer="1195" to-port="3" />
+		<edge from-layer="1194" from-port="0" to-layer="1195" to-port="4" />
+		<edge from-layer="1195" from-port="5" to-layer="1200" to-port="0" />
+		<edge from-layer="1196" from-port="0" to-layer="1197" to-port="0" />
+		<edge from-layer="1197" from-port="1" to-layer="1199" to-port="0" />
+		<edge from-layer="1198" from-port="0" to-layer="1199" to-port="1" />
+		<edge from-layer="1199" from-port="2" to-layer="1200" to-port="1" />
+		<edge from-layer="1200" from-port="2" to-layer="1202" to-port="0" />
 		<edge from-layer="1201" from-port="0" to-layer="1202" to-port="1" />
-		<edge from-layer="1202" from-port="2" to-layer="1203" to-port="1" />
-		<edge from-layer="1203" from-port="2" to-layer="1205" to-port="0" />
-		<edge from-layer="1204" from-port="0" to-layer="1205" to-port="1" />
-		<edge from-layer="1205" from-port="2" to-layer="1210" to-port="0" />
-		<edge from-layer="1206" from-port="0" to-layer="1210" to-port="1" />
-		<edge from-layer="1207" from-port="0" to-layer="1210" to-port="2" />
-		<edge from-layer="1208" from-port="0" to-layer="1210" to-port="3" />
-		<edge from-layer="1209" from-port="0" to-layer="1210" to-port="4" />
-		<edge from-layer="1210" from-port="5" to-layer="1211" to-port="0" />
-		<edge from-layer="1211" from-port="2" to-layer="1216" to-port="0" />
-		<edge from-layer="1212" from-port="0" to-layer="1216" to-port="1" />
-		<edge from-layer="1213" from-port="0" to-layer="1216" to-port="2" />
-		<edge from-layer="1214" from-port="0" to-layer="1216" to-port="3" />
-		<edge from-layer="1215" from-port="0" to-layer="1216" to-port="4" />
-		<edge from-layer="1216" from-port="5" to-layer="1217" to-port="1" />
-		<edge from-layer="1217" from-port="2" to-layer="1222" to-port="0" />
-		<edge from-layer="1217" from-port="2" to-layer="1223" to-port="0" />
-		<edge from-layer="1218" from-port="0" to-layer="1222" to-port="1" />
-		<edge from-layer="1219" from-port="0" to-layer="1222" to-port="2" />
-		<edge from-layer="1220" from-port="0" to-layer="1222" to-port="3" />
-		<edge from-layer="1221" from-port="0" to-layer="1222" to-port="4" />
-		<edge from-layer="1222" from-port="5" to-layer="1241" to-port="0" />
-		<edge from-layer="1223" from-port="1" to-layer="1228" to-port="0" />
-		<edge from-layer="1224" from-port="0" to-layer="1228" to-port="1" />
-		<edge from-layer="1225" from-port="0" to-layer="1228" to-port="2" />
-		<edge from-layer="1226" from-port="0" to-layer="1228" to-port="3" />
-		<edge from-layer="1227" from-port="0" to-layer="1228" to-port="4" />
-		<edge from-layer="1228" from-port="5" to-layer="1233" to-port="0" />
-		<edge from-layer="1229" from-port="0" to-layer="1230" to-port="0" />
-		<edge from-layer="1230" from-port="1" to-layer="1232" to-port="0" />
+		<edge from-layer="1202" from-port="2" to-layer="1207" to-port="0" />
+		<edge from-layer="1203" from-port="0" to-layer="1207" to-port="1" />
+		<edge from-layer="1204" from-port="0" to-layer="1207" to-port="2" />
+		<edge from-layer="1205" from-port="0" to-layer="1207" to-port="3" />
+		<edge from-layer="1206" from-port="0" to-layer="1207" to-port="4" />
+		<edge from-layer="1207" from-port="5" to-layer="1208" to-port="0" />
+		<edge from-layer="1208" from-port="2" to-layer="1213" to-port="0" />
+		<edge from-layer="1209" from-port="0" to-layer="1213" to-port="1" />
+		<edge from-layer="1210" from-port="0" to-layer="1213" to-port="2" />
+		<edge from-layer="1211" from-port="0" to-layer="1213" to-port="3" />
+		<edge from-layer="1212" from-port="0" to-layer="1213" to-port="4" />
+		<edge from-layer="1213" from-port="5" to-layer="1214" to-port="1" />
+		<edge from-layer="1214" from-port="2" to-layer="1219" to-port="0" />
+		<edge from-layer="1214" from-port="2" to-layer="1220" to-port="0" />
+		<edge from-layer="1215" from-port="0" to-layer="1219" to-port="1" />
+		<edge from-layer="1216" from-port="0" to-layer="1219" to-port="2" />
+		<edge from-layer="1217" from-port="0" to-layer="1219" to-port="3" />
+		<edge from-layer="1218" from-port="0" to-layer="1219" to-port="4" />
+		<edge from-layer="1219" from-port="5" to-layer="1238" to-port="0" />
+		<edge from-layer="1220" from-port="1" to-layer="1225" to-port="0" />
+		<edge from-layer="1221" from-port="0" to-layer="1225" to-port="1" />
+		<edge from-layer="1222" from-port="0" to-layer="1225" to-port="2" />
+		<edge from-layer="1223" from-port="0" to-layer="1225" to-port="3" />
+		<edge from-layer="1224" from-port="0" to-layer="1225" to-port="4" />
+		<edge from-layer="1225" from-port="5" to-layer="1230" to-port="0" />
+		<edge from-layer="1226" from-port="0" to-layer="1227" to-port="0" />
+		<edge from-layer="1227" from-port="1" to-layer="1229" to-port="0" />
+		<edge from-layer="1228" from-port="0" to-layer="1229" to-port="1" />
+		<edge from-layer="1229" from-port="2" to-layer="1230" to-port="1" />
+		<edge from-layer="1230" from-port="2" to-layer="1232" to-port="0" />
 		<edge from-layer="1231" from-port="0" to-layer="1232" to-port="1" />
-		<edge from-layer="1232" from-port="2" to-layer="1233" to-port="1" />
-		<edge from-layer="1233" from-port="2" to-layer="1235" to-port="0" />
-		<edge from-layer="1234" from-port="0" to-layer="1235" to-port="1" />
-		<edge from-layer="1235" from-port="2" to-layer="1240" to-port="0" />
-		<edge from-layer="1236" from-port="0" to-layer="1240" to-port="1" />
-		<edge from-layer="1237" from-port="0" to-layer="1240" to-port="2" />
-		<edge from-layer="1238" from-port="0" to-layer="1240" to-port="3" />
-		<edge from-layer="1239" from-port="0" to-layer="1240" to-port="4" />
-		<edge from-layer="1240" from-port="5" to-layer="1241" to-port="1" />
-		<edge from-layer="1241" from-port="2" to-layer="1242" to-port="0" />
-		<edge from-layer="1242" from-port="1" to-layer="1244" to-port="0" />
-		<edge from-layer="1243" from-port="0" to-layer="1244" to-port="1" />
-		<edge from-layer="1244" from-port="2" to-layer="1246" to-port="0" />
-		<edge from-layer="1245" from-port="0" to-layer="1246" to-port="1" />
-		<edge from-layer="1246" from-port="2" to-layer="1249" to-port="0" />
-		<edge from-layer="1247" from-port="0" to-layer="1249" to-port="1" />
-		<edge from-layer="1248" from-port="0" to-layer="1249" to-port="2" />
-		<edge from-layer="1249" from-port="3" to-layer="1260" to-port="0" />
+		<edge from-layer="1232" from-port="2" to-layer="1237" to-port="0" />
+		<edge from-layer="1233" from-port="0" to-layer="1237" to-port="1" />
+		<edge from-layer="1234" from-port="0" to-layer="1237" to-port="2" />
+		<edge from-layer="1235" from-port="0" to-layer="1237" to-port="3" />
+		<edge from-layer="1236" from-port="0" to-layer="1237" to-port="4" />
+		<edge from-layer="1237" from-port="5" to-layer="1238" to-port="1" />
+		<edge from-layer="1238" from-port="2" to-layer="1239" to-port="0" />
+		<edge from-layer="1239" from-port="1" to-layer="1297" to-port="0" />
+		<edge from-layer="1239" from-port="1" to-layer="1244" to-port="0" />
+		<edge from-layer="1240" from-port="0" to-layer="1244" to-port="1" />
+		<edge from-layer="1241" from-port="0" to-layer="1244" to-port="2" />
+		<edge from-layer="1242" from-port="0" to-layer="1244" to-port="3" />
+		<edge from-layer="1243" from-port="0" to-layer="1244" to-port="4" />
+		<edge from-layer="1244" from-port="5" to-layer="1249" to-port="0" />
+		<edge from-layer="1245" from-port="0" to-layer="1246" to-port="0" />
+		<edge from-layer="1246" from-port="1" to-layer="1248" to-port="0" />
+		<edge from-layer="1247" from-port="0" to-layer="1248" to-port="1" />
+		<edge from-layer="1248" from-port="2" to-layer="1249" to-port="1" />
+		<edge from-layer="1249" from-port="2" to-layer="1251" to-port="0" />
 		<edge from-layer="1250" from-port="0" to-layer="1251" to-port="1" />
-		<edge from-layer="1251" from-port="2" to-layer="1253" to-port="0" />
-		<edge from-layer="1252" from-port="0" to-layer="1253" to-port="1" />
-		<edge from-layer="1253" from-port="2" to-layer="1256" to-port="0" />
-		<edge from-layer="1254" from-port="0" to-layer="1255" to-port="1" />
-		<edge from-layer="1255" from-port="2" to-layer="1256" to-port="1" />
-		<edge from-layer="1256" from-port="2" to-layer="1257" to-port="0" />
-		<edge from-layer="1257" from-port="2" to-layer="1258" to-port="0" />
-		<edge from-layer="1258" from-port="2" to-layer="1259" to-port="0" />
-		<edge from-layer="1259" from-port="2" to-layer="1260" to-port="1" />
-		<edge from-layer="1260" from-port="2" to-layer="1261" to-port="0" />
+		<edge from-layer="1251" from-port="2" to-layer="1256" to-port="0" />
+		<edge from-layer="1252" from-port="0" to-layer="1256" to-port="1" />
+		<edge from-layer="1253" from-port="0" to-layer="1256" to-port="2" />
+		<edge from-layer="1254" from-port="0" to-layer="1256" to-port="3" />
+		<edge from-layer="1255" from-port="0" to-layer="1256" to-port="4" />
+		<edge from-layer="1256" from-port="5" to-layer="1257" to-port="0" />
+		<edge from-layer="1257" from-port="2" to-layer="1262" to-port="0" />
+		<edge from-layer="1258" from-port="0" to-layer="1262" to-port="1" />
+		<edge from-layer="1259" from-port="0" to-layer="1262" to-port="2" />
+		<edge from-layer="1260" from-port="0" to-layer="1262" to-port="3" />
+		<edge from-layer="1261" from-port="0" to-layer="1262" to-port="4" />
+		<edge from-layer="1262" from-port="5" to-layer="1263" to-port="1" />
+		<edge from-layer="1263" from-port="2" to-layer="1268" to-port="0" />
+		<edge from-layer="1263" from-port="2" to-layer="1269" to-port="0" />
+		<edge from-layer="1264" from-port="0" to-layer="1268" to-port="1" />
+		<edge from-layer="1265" from-port="0" to-layer="1268" to-port="2" />
+		<edge from-layer="1266" from-port="0" to-layer="1268" to-port="3" />
+		<edge from-layer="1267" from-port="0" to-layer="1268" to-port="4" />
+		<edge from-layer="1268" from-port="5" to-layer="1287" to-port="0" />
+		<edge from-layer="1269" from-port="1" to-layer="1274" to-port="0" />
+		<edge from-layer="1270" from-port="0" to-layer="1274" to-port="1" />
+		<edge from-layer="1271" from-port="0" to-layer="1274" to-port="2" />
+		<edge from-layer="1272" from-port="0" to-layer="1274" to-port="3" />
+		<edge from-layer="1273" from-port="0" to-layer="1274" to-port="4" />
+		<edge from-layer="1274" from-port="5" to-layer="1279" to-port="0" />
+		<edge from-layer="1275" from-port="0" to-layer="1276" to-port="0" />
+		<edge from-layer="1276" from-port="1" to-layer="1278" to-port="0" />
+		<edge from-layer="1277" from-port="0" to-layer="1278" to-port="1" />
+		<edge from-layer="1278" from-port="2" to-layer="1279" to-port="1" />
+		<edge from-layer="1279" from-port="2" to-layer="1281" to-port="0" />
+		<edge from-layer="1280" from-port="0" to-layer="1281" to-port="1" />
+		<edge from-layer="1281" from-port="2" to-layer="1286" to-port="0" />
+		<edge from-layer="1282" from-port="0" to-layer="1286" to-port="1" />
+		<edge from-layer="1283" from-port="0" to-layer="1286" to-port="2" />
+		<edge from-layer="1284" from-port="0" to-layer="1286" to-port="3" />
+		<edge from-layer="1285" from-port="0" to-layer="1286" to-port="4" />
+		<edge from-layer="1286" from-port="5" to-layer="1287" to-port="1" />
+		<edge from-layer="1287" from-port="2" to-layer="1288" to-port="0" />
+		<edge from-layer="1288" from-port="1" to-layer="1290" to-port="0" />
+		<edge from-layer="1289" from-port="0" to-layer="1290" to-port="1" />
+		<edge from-layer="1290" from-port="2" to-layer="1292" to-port="0" />
+		<edge from-layer="1291" from-port="0" to-layer="1292" to-port="1" />
+		<edge from-layer="1292" from-port="2" to-layer="1295" to-port="0" />
+		<edge from-layer="1293" from-port="0" to-layer="1295" to-port="1" />
+		<edge from-layer="1294" from-port="0" to-layer="1295" to-port="2" />
+		<edge from-layer="1295" from-port="3" to-layer="1306" to-port="0" />
+		<edge from-layer="1296" from-port="0" to-layer="1297" to-port="1" />
+		<edge from-layer="1297" from-port="2" to-layer="1299" to-port="0" />
+		<edge from-layer="1298" from-port="0" to-layer="1299" to-port="1" />
+		<edge from-layer="1299" from-port="2" to-layer="1302" to-port="0" />
+		<edge from-layer="1300" from-port="0" to-layer="1301" to-port="1" />
+		<edge from-layer="1301" from-port="2" to-layer="1302" to-port="1" />
+		<edge from-layer="1302" from-port="2" to-layer="1303" to-port="0" />
+		<edge from-layer="1303" from-port="2" to-layer="1304" to-port="0" />
+		<edge from-layer="1304" from-port="2" to-layer="1305" to-port="0" />
+		<edge from-layer="1305" from-port="2" to-layer="1306" to-port="1" />
+		<edge from-layer="1306" from-port="2" to-layer="1307" to-port="0" />
 	</edges>
 	<rt_info>
 		<info name="OpenVINO Runtime" value="2026.5.1-23908-ab249a03430-releases/2026/5.1" />

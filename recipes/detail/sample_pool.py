@@ -1,7 +1,4 @@
-"""A pool of samples on the device that trains. Other processes keep drawing new ones, which replace the oldest.
-
-The networks are so small that a GPU uses samples much faster than processors draw them. So each is used many times.
-"""
+"""A pool of samples, each of which is used several times. Other processes draw new ones, which replace the oldest."""
 
 import multiprocessing
 from collections.abc import Callable, Iterator, Mapping
@@ -26,30 +23,29 @@ _worker_state: dict[str, DrawSamples] = {}
 
 
 class SamplePool:
-    """Samples in tensors that never move, as a CUDA graph needs them.
+    """The newest samples of a training.
 
     Attributes:
         tensors: Tensors by name, with `capacity` rows. Unused rows are 0.
-        size: Number of used rows, as a tensor.
+        size: Number of used rows.
         added: Number of samples that it has ever had.
     """
 
-    def __init__(self, capacity: int, device: str) -> None:
-        self.capacity, self.device, self.added = capacity, device, 0
+    def __init__(self, capacity: int) -> None:
+        self.capacity, self.size, self.added = capacity, 0, 0
         self.tensors: dict[str, Tensor] = {}
-        self.size = torch.zeros((), device=device)
 
     def add(self, samples: Samples) -> None:
         """Store samples in place of the oldest ones."""
         amount = len(next(iter(samples.values())))
-        rows = torch.arange(self.added, self.added + amount, device=self.device) % self.capacity
+        rows = torch.arange(self.added, self.added + amount) % self.capacity
         for name, values in samples.items():
-            tensor = torch.from_numpy(values).to(self.device)
+            tensor = torch.from_numpy(values)
             if name not in self.tensors:
                 self.tensors[name] = tensor.new_zeros(self.capacity, *tensor.shape[1:])
             self.tensors[name][rows] = tensor
         self.added += amount
-        self.size.fill_(min(self.added, self.capacity))
+        self.size = min(self.added, self.capacity)
 
     @contextmanager
     def refill(self, source: Iterator[Samples]) -> Iterator[None]:
@@ -78,7 +74,7 @@ class SamplePool:
 
 @contextmanager
 def draw_in_processes(draw: DrawSamples, workers: int, seed: int) -> Iterator[Iterator[Samples]]:
-    """Give an endless source of samples. Enter it before the first use of a GPU, which a fork cannot inherit."""
+    """Give an endless source of samples."""
     cv2.setNumThreads(1)  # a fork would wait for the threads of OpenCV, which it lacks
     with multiprocessing.Pool(workers, _start_worker, [draw]) as processes:
         yield processes.imap_unordered(_draw, ((seed, number) for number in count()))
