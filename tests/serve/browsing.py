@@ -92,12 +92,13 @@ def open_firefox(downloads: Path) -> Iterator[Any]:
         pytest.skip("no Firefox with geckodriver and Xvfb here")
     options = webdriver.FirefoxOptions()
     options.binary_location, options.enable_bidi = firefox, True
+    for argument in "--width=1366", "--height=768":
+        options.add_argument(argument)
     for name, value in (_PREFERENCES | {"browser.download.dir": str(downloads)}).items():
         options.set_preference(name, value)
     with _open_display() as display:
         service = webdriver.FirefoxService(driver, env=os.environ | {"DISPLAY": display, "MOZ_ENABLE_WAYLAND": "0"})
         with webdriver.Firefox(options, service) as browser:
-            browser.set_window_size(1366, 768)
             browser.script.pin(f"() => {{ {_RECORD_ERRORS} }}")
             yield browser
 
@@ -105,7 +106,8 @@ def open_firefox(downloads: Path) -> Iterator[Any]:
 @contextmanager
 def _open_display() -> Iterator[str]:
     """Start a screen in memory, and yield its name. Firefox's own headless mode has no WebGL."""
-    command = ["Xvfb", "-displayfd", "1", "-screen", "0", "1400x900x24", "-nolisten", "tcp"]
+    # Without -noreset it starts anew whenever its last client leaves, as Firefox's test of the graphics card does.
+    command = ["Xvfb", "-displayfd", "1", "-screen", "0", "1400x900x24", "-nolisten", "tcp", "-noreset"]
     with subprocess.Popen(command, stdout=subprocess.PIPE, text=True) as server:
         try:
             yield f":{server.stdout.readline().strip()}"
