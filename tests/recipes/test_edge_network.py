@@ -2,6 +2,7 @@
 
 from copy import deepcopy
 
+import cv2
 import numpy as np
 import pytest
 import torch
@@ -79,11 +80,16 @@ def test_the_tracker_maps_a_scene_and_the_frame_before(scene, seed):
     assert np.min(errors, 1).max() < 0.2 * masks[0].sum()
 
 
+def map_by_blur(rng, images, mask):
+    """Return maps that are the same on every processor. Those of the networks differ, and so would the gain."""
+    return [cv2.GaussianBlur(mask.astype(np.float32), (0, 0), 6)] * 2
+
+
 @pytest.mark.slow
 def test_a_short_training_lowers_the_error_and_goes_on_from_its_state(scene, tmp_path, capsys):
     set_limits(first_edge_scenes=4, edge_steps_between_saves=30)
     image, mask = scene.render(0)
-    pool = ScenePool(SceneMaker([LabelledPhoto(image, mask, 0 * mask, True)], [], map_by_stream), tmp_path / "scenes")
+    pool = ScenePool(SceneMaker([LabelledPhoto(image, mask, 0 * mask, True)], [], map_by_blur), tmp_path / "scenes")
     torch.manual_seed(0)
     untrained = EdgeNetwork().eval()
     for steps in (30, 60):
