@@ -120,14 +120,22 @@ def test_background_that_was_added_beside_an_object_does_not_stay_behind_it(colo
 
 
 def test_a_flaw_that_is_never_recognized_again_changes_no_other_frame(color_sam):
-    session, thing = open_session(MovingBox(BLUE, (24, 24), lambda n: (130 + 12 * n, 80)), [True] * 6)
+    session, thing = open_session(MovingBox(BLUE, (24, 24), lambda n: (130 + 6 * n, 80)), [True] * 6)
     doubt_all_answers(color_sam)
     session.add(remove(0, 142, 92))
     assert list_frames_with(session, thing) == [1, 2, 3, 4, 5]
 
 
+@pytest.mark.parametrize(("end", "left"), [(None, [1, 2]), (2, [])], ids=["no range", "range"])
+def test_the_last_frames_of_a_flaw_stay_if_they_are_guesses_unless_the_user_includes_them(color_sam, end, left):
+    session, thing = open_session(MovingBox(BLUE, (24, 24), lambda n: (130 + 6 * n, 80)), [True, True, True, False])
+    doubt_all_answers(color_sam)
+    session.add(remove(0, 142, 92, end=end))
+    assert list_frames_with(session, thing) == left
+
+
 def test_a_flaw_that_was_gone_comes_back_only_if_it_is_recognized(color_sam):
-    session, thing = open_session(MovingBox(BLUE, (24, 24), lambda n: (130 + 12 * n, 80)), [True, False, True])
+    session, thing = open_session(MovingBox(BLUE, (24, 24), lambda n: (130 + 6 * n, 80)), [True, False, True])
     doubt_all_answers(color_sam)
     session.add(remove(0, 142, 92))
     assert list_frames_with(session, thing) == [2]

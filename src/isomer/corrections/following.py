@@ -5,6 +5,7 @@ A frame in which the flaw is in doubt waits for the next one that has it. Then i
 
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass, replace
+from itertools import takewhile
 from typing import NamedTuple
 
 import numpy as np
@@ -76,6 +77,7 @@ class _Frame:
     shape: Probability | None = None
     mends: bool = False  # whether it has more of the flaw than faint specks
     is_recognized: bool = False
+    is_guess: bool = False  # whether it mends what SAM 2 neither recognizes nor clearly finds wrong
 
     @property
     def is_in_doubt(self) -> bool:
@@ -118,7 +120,7 @@ class FlawFollower:
         """
         mark, waiting = self._mark, list[_Frame]()
         trail = _Trail(mark.image, mark.flaw, mark.flaw.astype(np.float32), mark.flaw, Memories())
-        last, misses, doubts = None, 0, 0
+        last, misses, doubts, may_end = None, 0, 0, False
         for position in positions:
             if self._partner and position not in range(mark.position, self._partner.position, positions.step):
                 self._partner = None
@@ -141,6 +143,8 @@ class FlawFollower:
             waiting_count = int(frame.is_in_doubt) if frame.mends and not (may_end and doubts) else _MAX_WAITING
             while len(waiting) > waiting_count:
                 yield _finish(waiting.pop(0))
+        if may_end:  # no later frame has borne out a guess, which may be the ground that a tail has left
+            waiting = list(takewhile(lambda frame: not frame.is_guess, waiting))
         yield from map(_finish, waiting)
 
     def _repeat_mark(self, position: int, trail: _Trail) -> _Frame:
@@ -194,6 +198,8 @@ class FlawFollower:
         if was_gone and mended.any() and not frame.is_recognized:
             found = mended = np.zeros_like(found)
         frame.flaw, frame.mends = found | self._sweep(arrival.marked & (evidence > 0), stored), bool(mended.any())
+        if frame.mends and not frame.is_recognized:
+            frame.is_guess = float((evidence - known)[mended].mean()) < _RECOGNIZED
 
         trail, memories = arrival, arrival.memories
         if found.any():
