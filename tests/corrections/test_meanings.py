@@ -105,3 +105,15 @@ def test_a_click_on_what_a_correction_has_added_takes_back_only_that():
     masks = np.array(list(session.masks()))
     assert masks[np.equal(truth, 3)].mean() < 0.1
     assert masks[np.equal(truth, 2)].mean() > 0.8
+
+
+def test_a_click_removes_all_of_a_thing_apart_although_the_mask_lacks_its_middle():
+    """It is like a goal without its net. One post has the ID of the person, and the rest another one."""
+    body, goal = MovingBox(RED, (70, 150), lambda n: (20, 10 + 3 * n)), MovingBox(BLUE, (100, 100), lambda n: (170, 50))
+    frames, truth = zip(*render_boxes([body, goal], 3), strict=True)
+    labels = np.array(truth, np.uint8)
+    labels[:, 50:150, 170:194] = 1
+    labels[:, 62:122, 194:258] = 0
+    session = Session([frame.image for frame in frames], store_labels(list(labels)), detail=0)
+    session.click(1, 184, 132, remove=True)
+    np.testing.assert_array_equal(list(session.masks()), np.equal(truth, 1))

@@ -75,9 +75,9 @@ class Layers:
         return self.mask & is_owned[self.owners]
 
     def list_others(self, area: Mask) -> list[int]:
-        """Return the IDs of the objects that have little to do with an area."""
-        ids = [n for n in object_ids(self.owners * self.mask) if n != self.find_owner(area)]
-        return [n for n in ids if coverage(area, self.mask_of(n)) < RULES.min_share]
+        """Return the IDs of the objects that have little of an area, and little of themselves in it."""
+        masks = {n: self.mask_of(n) for n in object_ids(self.owners * self.mask) if n != self.find_owner(area)}
+        return [n for n, mask in masks.items() if max(coverage(area, mask), coverage(mask, area)) < RULES.min_share]
 
     def find_owner(self, area: Mask) -> int:
         """Return the ID of the object that has the most pixels of an area; 0 if none has any."""

@@ -31,6 +31,7 @@ from isomer.tracking.wholes import Proposals, select_likely
 _BESIDE = 0.035  # distance up to which a whole may be a piece of another object, as a fraction of the frame's diagonal
 _SAME_MEANING = 0.6  # IoU from which on two answers are one meaning
 _MAX_CONTACT = 0.15  # fraction of its outline with which an object of its own may border on others
+_MAX_HOLLOW = 0.6  # fraction of a removed whole that the mask may lack, if the rest lies apart from all else
 _MIN_QUALITY = 0.75  # SAM 2's estimate of the IoU that a whole needs to come before the flaws
 _MIN_DEPTH = 0.25  # of a point that is well inside an object, as a fraction of the largest distance from its outline
 
@@ -78,9 +79,7 @@ class Click:
             return [Meaning(mask, True) for mask in self.wholes]
         if not self._parts:
             return []
-        # If a whole would not change for the most part, the click is about its flaw.
-        unchanged = self._layers.main_mask if self._adds else ~self._layers.mask
-        wholes = [Meaning(mask, True) for mask in self.wholes if coverage(unchanged, mask) < RULES.min_share]
+        wholes = [Meaning(mask, True) for mask in self.wholes if self._changes_all_of(mask)]
         if wholes and self._may_be_whole() and self._stands_alone(wholes[0].mask):
             return _select_different([wholes[0], *self._parts, *wholes[1:]])
         return _select_different([*self._parts, *wholes])
@@ -120,6 +119,16 @@ class Click:
         own = touched_regions(layers.mask & (layers.owners == layers.owners[self._cell]), self._spot)
         return bool(own.any()) and self._is_deep_in(own)
 
+    def _changes_all_of(self, whole: Mask) -> bool:
+        """Whether the click would change a whole, and not only a flaw of it. A goal may be shown without its net."""
+        unchanged = coverage(self._layers.main_mask if self._adds else ~self._layers.mask, whole)
+        return unchanged < (_MAX_HOLLOW if self._is_island(whole) else RULES.min_share)
+
+    def _is_island(self, whole: Mask) -> bool:
+        """Whether it removes, and the mask has no more and no less of a whole than the region at the point."""
+        shown = self._layers.mask
+        return not self._adds and iou(whole & shown, touched_regions(shown, self._spot)) > SAME_OBJECT
+
     def _is_deep_in(self, mask: Mask) -> bool:
         depth = depth_in(mask)
         return bool(depth[self._cell] >= _MIN_DEPTH * depth.max())
@@ -134,7 +143,8 @@ class Click:
         is_attached = contact(whole, grow(others, 2 * RIM)) > _MAX_CONTACT
         if iou(whole, layers.mask_of(layers.find_owner(whole))) > SAME_OBJECT:  # the tracker has told it apart
             return self.is_well_inside(whole) if is_attached else self._is_deep_in(whole)
-        return not is_attached and self.is_well_inside(whole) and not self._joins(others, whole)
+        is_on_it = self._is_deep_in(whole) if self._is_island(whole) else self.is_well_inside(whole)
+        return not is_attached and is_on_it and not self._joins(others, whole)
 
     def _is_in_gap(self, whole: Mask) -> bool:
         """Whether it removes, and is on the background that shows through a whole."""
