@@ -84,6 +84,15 @@ def test_a_region_of_the_clicked_color_does_not_leak_into_a_twig():
     assert flaw[draw_boxes(twig)].mean() < 0.1
 
 
+@pytest.mark.parametrize(("width", "loses_end"), [(10, True), (40, False)], ids=["post", "block"])
+def test_a_thin_flaw_goes_on_to_its_end_although_few_proposals_do(width, loses_end):
+    body, middle, end = (0, 0, 90, 100), (90, 0, width, 60), (90, 60, width, 30)
+    proposals = [*[(draw_boxes(middle), False, 0)] * 3, (draw_boxes(middle, end, (70, 0, 20, 90)), False, 0)]
+    flaw = rank_proposals(draw_boxes(body, middle, end), ((90 + width / 2) / 200, 0.3), False, proposals)
+    assert flaw[draw_boxes(end)].mean() == pytest.approx(int(loses_end), abs=0.2)
+    assert flaw[:, :88].sum() == 0
+
+
 @pytest.mark.parametrize(("hand", "loses_arm"), [([(130, 20, 30, 60)], False), ([], True)], ids=["hand", "no hand"])
 def test_in_doubt_a_removal_cuts_nothing_off(hand, loses_arm):
     body, arm, gap = (0, 0, 90, 100), (90, 30, 40, 16), (90, 46, 40, 30)

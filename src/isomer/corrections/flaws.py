@@ -14,7 +14,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from isomer.corrections.color_evidence import ColorModel, compare_colors, is_gap, measure_edge, raise_contrast
-from isomer.corrections.parts import RIM, SCRAP, find_scraps, grow, select_touching, surround
+from isomer.corrections.parts import RIM, SCRAP, find_scraps, grow, prolong, select_touching, surround
 from isomer.masks import Logits, Mask, Window, find_window, iou, label_mask, touched_regions
 from isomer.media.images.resize import downscale
 from isomer.objects.geometry import (
@@ -182,6 +182,7 @@ class FlawSearch:
         evidence = np.full(self._shown.shape, -np.inf, np.float32)
         evidence[part] = self._weigh_pixels(masks, odds, is_color, part)
         likely, fewer, more = (touched_regions((evidence > each) & self._changeable, self._spot) for each in _LEVELS)
+        likely |= touched_regions(more & prolong(likely), likely)  # few proposals reach the ends of a post
         if self._severs(likely) and not self._severs(fewer):
             likely, fewer = fewer, likely
 

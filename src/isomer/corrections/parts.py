@@ -13,6 +13,7 @@ RIM = 2
 SCRAP = 0.1
 """Area below which what is left beside a thing belongs to it, as a fraction of the thing's."""
 
+_SLENDER = 2.5  # length of a thin region, as a multiple of its width
 _SAME_FLAW = 0.02  # half the distance up to which two regions are one flaw, as a fraction of the frame's diagonal
 
 
@@ -33,6 +34,17 @@ def grow(mask: Mask, radius: float) -> Mask:
         near = find_window(mask, math.ceil(radius))
         grown[near] = distance_to(mask[near]) <= radius
     return grown
+
+
+def prolong(region: Mask) -> Mask:
+    """Return the straight strip in which a thin region would go on at both ends; nothing for any other region."""
+    pixels = np.argwhere(region)
+    if len(pixels) < 2:
+        return np.zeros_like(region)
+    variances, axes = np.linalg.eigh(np.cov(pixels.T))
+    width, length = np.sqrt(12 * variances.clip(0))  # of the rectangle that has these variances
+    offsets = np.moveaxis(np.indices(region.shape), 0, -1) - pixels.mean(0)
+    return np.asarray((np.abs(offsets @ axes[:, 0]) <= width / 2) & (length >= _SLENDER * width))
 
 
 def select_touching(difference: Mask, place: Mask, common: Mask, rim: int = RIM) -> Mask:
