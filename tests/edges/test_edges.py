@@ -93,6 +93,23 @@ def test_smooth_hair_gets_no_haze_before_a_grainy_background_of_its_color() -> N
     assert np.count_nonzero(refined.alpha_values()[cv2.dilate(truth, np.ones((7, 7))) == 0] > 12) < 15
 
 
+@pytest.mark.parametrize(("width", "is_loose"), [(7, False), (19, True)])
+def test_only_hair_with_a_wide_outline_gets_a_second_run(width: int, is_loose: bool) -> None:
+    """The network of this test draws the red of the picture."""
+    counts = []
+
+    def draw_red(inputs):
+        counts[-1] += len(inputs["tiles"])
+        return [np.moveaxis(inputs["tiles"][..., :1] * np.float32([1 / 255, 0]), 3, 1)]
+
+    use_graph("edges", draw_red)
+    alpha = cv2.blur(np.tile((np.arange(1280) < 600) * np.uint8(255), (720, 1)), (width, 1))
+    for hair in 0, 255:
+        counts.append(0)
+        EdgeRefiner("refined")(Frame(0, np.dstack([alpha] * 3), 0, ""), alpha, np.uint8([[hair]]))
+    assert (counts[1] > counts[0]) == is_loose
+
+
 def test_a_drawn_rope_stays_and_leaves_the_outline_beside_it_to_the_network() -> None:
     image, disc = draw_disc(200, 320)
     values, rope = coarsen(np.roll(disc, 3, axis=1)), np.zeros(disc.shape, np.uint8)

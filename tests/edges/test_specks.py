@@ -57,14 +57,14 @@ def test_an_object_that_is_small_and_unsure_all_over_stays() -> None:
     np.testing.assert_array_equal(alpha, draw_body(bird, level=0))
 
 
-@pytest.mark.parametrize(("hair", "length"), [(0, 5), (255, 20)])
+@pytest.mark.parametrize(("hair", "length"), [(0, 1), (255, 20)])
 def test_a_streak_fades_beyond_the_map_and_later_in_hair(hair: int, length: int) -> None:
-    rough = draw_body((np.s_[60:300, 200:210], 20))  # a faint trace counts
+    rough = draw_body((np.s_[60:300, 200:210], 70), (np.s_[60:300, 210:230], 30))  # a trace, and a glow around it
     alpha = draw_body((np.s_[100:104, 200:300], 255)) * np.float32(1.2 / 255) - np.float32(0.1)
     before, slope = alpha.copy(), np.ones_like(alpha)
     cut_streaks(alpha, slope, rough, np.full_like(rough, hair))
-    np.testing.assert_array_equal(alpha[:, :211], before[:, :211])
-    assert 0 < alpha[101, 208 + length] < 0.5
+    np.testing.assert_array_equal(alpha[:, :210], before[:, :210])
+    assert 0 < alpha[101, 209 + length] < 0.6
     assert alpha[:, 211 + length :].max() <= 0
     assert not slope[:, 211 + length :].any()
 
@@ -94,7 +94,7 @@ def test_the_lines_of_a_poster_do_not_show_beside_an_object_of_their_color() -> 
     truth = cv2.circle(np.zeros((360, 640), np.uint8), (320, 180), 110, 255, -1)
     image[truth > 0] = 45, 40, 40
     alpha = EdgeRefiner("refined")(Frame(0, image, 0, ""), cv2.blur(truth, (5, 5)), np.uint8([[0]])).alpha_values()
-    assert not alpha[cv2.distanceTransform(~truth, cv2.DIST_L2, 3) > 8].any()
+    assert not alpha[cv2.distanceTransform(~truth, cv2.DIST_L2, 3) > 3].any()
 
 
 @pytest.mark.heavy

@@ -15,8 +15,10 @@ from isomer.masks import Mask, find_window, label_mask, touched_regions
 from isomer.media.images.decoded import Image
 from isomer.media.images.tiles import max_pool
 
-_TRACE = 16  # value from which on the map has a trace of the object, as it has in loose hair and in motion blur
-_REACH, _HAIR_REACH = 5, 20  # cells beyond that trace at which alpha has to be 0, without hair and in it
+# Value from which on the map has a trace of the object, as it has in loose hair and in motion blur. Fainter values
+# lie all around a widened map, and would let the lines of the background through.
+_TRACE = 64
+_REACH, _HAIR_REACH = 1.5, 20  # cells beyond that trace at which alpha has to be 0, without hair and in it
 _FADE = 0.7  # last fraction of that distance, in which the limit of alpha falls from 1 to 0
 _FALL = 1 / (_FADE * np.linspace(_REACH, _HAIR_REACH, 256, dtype=np.float32))  # of the limit per cell, by hair
 _VISIBLE = 51  # alpha times 255 from which on a cell connects its neighbors
