@@ -70,6 +70,24 @@ def test_an_erased_half_of_a_thing_at_rest_stays_away_except_in_a_cover(for_cove
     assert masks[:, 62:118, 182:214].all()
 
 
+def test_an_erased_part_at_rest_does_not_creep_into_what_was_left_beside_it():
+    """To the tracker, all that is blue has been erased."""
+    arm, gap = MovingBox(RED, (60, 120), lambda n: (220, 40)), MovingBox(BLUE, (44, 60), lambda n: (176, 60))
+    frames, truth = zip(*render_boxes([BODY, arm, gap], 3), strict=True)
+    session = Session([frame.image for frame in frames], store_labels([np.uint8(each > 0) for each in truth]))
+    session.add(Correction(0, brush=Stroke(((190 / WIDTH, 0.2), (190 / WIDTH, 0.8)), 16 / HEIGHT, erase=True)))
+    masks = np.array(list(session.masks()))
+    assert not masks[:, :, 170:204].any()
+    assert masks[:, 62:118, 208:220].all()
+
+
+def test_a_frame_with_a_box_gets_a_later_correction_of_what_the_box_has_only_repeated():
+    session, thing = open_session(MovingBox(BLUE, (24, 24), lambda n: (150, 80)), [True] * 3)
+    session.add(Correction(1, box=(144 / WIDTH, 74 / HEIGHT, 36 / WIDTH, 36 / HEIGHT), object_id=2, start=1, end=1))
+    session.add(remove(0, 162, 92))
+    assert list_frames_with(session, thing) == []
+
+
 def test_a_thing_that_comes_in_front_of_an_erased_one_stays():
     speck, passing = MovingBox(BLUE, (24, 24), lambda n: (200, 80)), MovingBox(RED, (60, 60), lambda n: (180, 60))
     passing.position = lambda n: (180, 60) if n == 2 else None

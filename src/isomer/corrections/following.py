@@ -170,6 +170,8 @@ class FlawFollower:
         A flaw that `was_gone` comes back only if it is recognized. Anything else would come and go.
         """
         mark, partner, stored = self._mark, self._partner, self._read_stored(position)
+        # Where no edge stops it, a removal would creep from a dark gap into the sleeve.
+        stored = stored._replace(changeable=stored.changeable & ~mark.find_kept(arrival.image))
         at_rest = mark.find_at_rest(arrival.image)
         if partner:
             at_rest = np.maximum(at_rest, partner.find_at_rest(arrival.image))

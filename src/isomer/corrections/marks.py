@@ -2,6 +2,7 @@
 
 import numpy as np
 
+from isomer.corrections.layers import Layers
 from isomer.media.labels import resize_labels
 from isomer.objects.geometry import draw_points, remove_thin
 from isomer.storage import Results
@@ -25,6 +26,8 @@ def spare_marks(patch: Patch, results: Results, position: int, is_followed: bool
         if is_binding and (earlier := results.read_patch(number, position)):
             for plane, mark in (earlier.added, _INSIDE), (earlier.removed, _OUTSIDE):
                 changed = resize_labels(plane, shape) > 127
+                if mark == _INSIDE and not correction.brush:  # the patch also covers a seam, or all of a boxed object
+                    changed &= ~Layers(results.at_step(number - 1), position, shape).main_mask
                 # A mask also shifts the outlines that it only repeats.
                 marks[remove_thin(changed, 3) if correction.mask else changed] = mark
         if correction.select:  # its point only says which object is meant

@@ -63,8 +63,8 @@ class Mark:
         self.image, self.close_up = self.read_image(position), self.look(position, flaw)
         contrast = opencv.morphology(self.image, cv2.MORPH_GRADIENT, np.ones((3, 3), np.uint8)).max(2)
         self._edges = np.square(contrast + np.float32(1)) * grow(flaw, RIM)
-        others = draw_box(self.close_up.window, flaw.shape) & (corrected != adds) & (automatic != adds)
-        self.colors = ColorModel(self.image, [flaw], others)
+        self._left_alone = draw_box(self.close_up.window, flaw.shape) & (corrected != adds)
+        self.colors = ColorModel(self.image, [flaw], self._left_alone & (automatic != adds))
         self._contact = _measure_contact(flaw, corrected)
         # About something apart from it, the object tells nothing.
         is_attached = (corrected & ~flaw & grow(flaw, REACH * self.diagonal)).any()
@@ -83,9 +83,16 @@ class Mark:
 
     def find_at_rest(self, image: NDArray[np.uint8]) -> Probability:
         """Return how surely each marked pixel still shows the same in another image."""
+        return self._compare(self.flaw, image)
+
+    def find_kept(self, image: NDArray[np.uint8]) -> Mask:
+        """Return the pixels that a removal has left beside it, and that still show the same in another image."""
+        return self._compare(self._left_alone & (not self.adds), image) > 0.5
+
+    def _compare(self, pixels: Mask, image: NDArray[np.uint8]) -> Probability:
         # A plain wall looks the same after the thing has left it, so the edges decide whether it rests.
         resting = compare_pixels(self._edges, self.image, image).sum() / self._edges.sum()
-        belief = self.flaw * np.float32(np.interp(resting, _RESTING, (0, 1)))
+        belief = pixels * np.float32(np.interp(resting, _RESTING, (0, 1)))
         return compare_pixels(belief, self.image, image)
 
     def find_detached(self, added: Mask, mask: Mask, is_sure: Mask) -> Mask:
