@@ -62,9 +62,10 @@ def test_a_meaning_that_a_new_click_lacks_is_refused(tmp_path):
     assert path.read_bytes() == stored
 
 
-def rank_proposals(shown, point, adds, proposals):
+def rank_proposals(shown, point, adds, proposals, brightness=0):
     """Return the first flaw, given masks with whether they are regions of one color, and with their `edge`."""
-    search = FlawSearch(np.zeros((*shown.shape, 3), np.uint8), shown, shown != adds, point, adds)
+    image = np.dstack([np.full(shown.shape, brightness, np.uint8)] * 3)
+    search = FlawSearch(image, shown, shown != adds, point, adds)
     plain = Traits(*[0] * len(Traits._fields))
     return search.rank([Proposal(mask, plain._replace(edge=edge), is_color) for mask, is_color, edge in proposals])[0]
 
@@ -84,11 +85,14 @@ def test_a_region_of_the_clicked_color_does_not_leak_into_a_twig():
     assert flaw[draw_boxes(twig)].mean() < 0.1
 
 
-@pytest.mark.parametrize(("width", "loses_end"), [(10, True), (40, False)], ids=["post", "block"])
-def test_a_thin_flaw_goes_on_to_its_end_although_few_proposals_do(width, loses_end):
+@pytest.mark.parametrize(
+    ("width", "contrast", "loses_end"), [(10, 0, True), (10, 120, False), (40, 0, False)], ids=["post", "gap", "block"]
+)
+def test_a_thin_flaw_goes_on_to_its_end_although_few_proposals_do(width, contrast, loses_end):
     body, middle, end = (0, 0, 90, 100), (90, 0, width, 60), (90, 60, width, 30)
     proposals = [*[(draw_boxes(middle), False, 0)] * 3, (draw_boxes(middle, end, (70, 0, 20, 90)), False, 0)]
-    flaw = rank_proposals(draw_boxes(body, middle, end), ((90 + width / 2) / 200, 0.3), False, proposals)
+    point = (90 + width / 2) / 200, 0.3
+    flaw = rank_proposals(draw_boxes(body, middle, end), point, False, proposals, contrast * draw_boxes(end))
     assert flaw[draw_boxes(end)].mean() == pytest.approx(int(loses_end), abs=0.2)
     assert flaw[:, :88].sum() == 0
 

@@ -37,6 +37,7 @@ SPOT = 4
 _VIEWS = 0.035, 0.06, 0.125, 0.275  # half the sides of the close-ups, as fractions of the frame's diagonal
 _AWAY = 0.022, 0.035, 0.035, 0.035  # distance from the click at which each takes the mask to be right, in that unit
 _TOLERANCES = 2.5, 4, 7, 12, 20, 32  # distances in CIELAB up to which a color is the clicked one
+_END_TOLERANCE = 20  # the same at the ends of a thin flaw
 _MIN_COLOR_AREA = 60  # pixels of a region of one color; less is a blot of some texture
 _COLOR_WEIGHT = 0.5  # of the evidence of colors, which one point gives less surely than a corrected flaw
 _USUAL_AREA = 0.001  # of a flaw, as a fraction of the square of the frame's diagonal
@@ -182,7 +183,8 @@ class FlawSearch:
         evidence = np.full(self._shown.shape, -np.inf, np.float32)
         evidence[part] = self._weigh_pixels(masks, odds, is_color, part)
         likely, fewer, more = (touched_regions((evidence > each) & self._changeable, self._spot) for each in _LEVELS)
-        likely |= touched_regions(more & prolong(likely), likely)  # few proposals reach the ends of a post
+        # Few proposals reach the ends of a post. But the gap between two stems ends where they meet.
+        likely |= touched_regions(more & prolong(likely) & (self._distances < _END_TOLERANCE), likely)
         if self._severs(likely) and not self._severs(fewer):
             likely, fewer = fewer, likely
 
