@@ -5,13 +5,16 @@ import pytest
 from drawn_objects import BLUE, RED, MovingBox, render_boxes
 
 from isomer.flow.frame_window import HeldFrames
+from isomer.flow.shot import Shot
 from isomer.masks import iou
 from isomer.media import Frame
 from isomer.runtime import Runtime
 from isomer.runtime.networks.sam2 import load_sam2
 from isomer.tracking.anchors import list_anchors
+from isomer.tracking.close_up import WHOLE_FRAME
+from isomer.tracking.disputes import drop_scraps
 from isomer.tracking.passes import ShotTracker
-from isomer.tracking.references import Finder
+from isomer.tracking.references import Finder, Reference
 from isomer.tracking.rules import Rules
 from isomer.tracking.votes import Vote
 
@@ -95,3 +98,36 @@ def test_a_subject_with_weak_votes_stays_where_a_vote_has_only_something_else():
     votes[0] = labels[0] == 2
     masks = track(images, votes)
     assert min(mask[labels[position] == 1].mean() for position, mask in masks.items()) > 0.9
+
+
+@pytest.mark.heavy
+def test_a_touching_thing_at_rest_in_some_votes_does_not_come_and_go():
+    host, mug = (
+        MovingBox(RED, (90, 110), lambda index: (30, 40 + index)),
+        MovingBox(BLUE, (50, 44), lambda _: (120, 90)),
+    )
+    images, labels = render(host, mug)
+    votes = np.where(labels == 2, 0.6, labels == 1)
+    votes[[3, 10]] = np.where(labels == 2, 0.4, labels == 1)[[3, 10]]
+    masks = track(images, votes)
+    assert max(mask[labels[position] == 2].mean() for position, mask in masks.items()) < 0.1
+    assert find_worst_overlap(masks, labels == 1) > 0.9
+
+
+@pytest.mark.heavy
+@pytest.mark.parametrize(
+    ("host_speed", "speed", "is_taken"), [(3, 0, False), (3, 3, True), (0, 0, True)], ids=["rests", "moves", "all rest"]
+)
+def test_a_small_thing_in_all_votes_is_left_if_only_the_subject_moves(host_speed, speed, is_taken):
+    host = MovingBox(RED, (90, 110), lambda index: (30 + host_speed * index, 40))
+    images, labels = render(host, MovingBox(BLUE, (28, 28), lambda index: (260 - speed * index, 80)), length=9)
+    masks = track(images, labels > 0)
+    assert {bool(mask[labels[position] == 2].mean() > 0.5) for position, mask in masks.items()} == {is_taken}
+
+
+def test_a_ball_that_is_too_fast_for_the_flow_is_no_scrap():
+    ball = MovingBox(BLUE, (8, 8), lambda index: (300 - 45 * index, 20 + 60 * index))
+    images, labels = render(MovingBox(RED, (90, 110), lambda index: (10 + 3 * index, 40)), ball, length=3)
+    frames = [Frame(position, image, position / 24, str(position)) for position, image in enumerate(images)]
+    vote = Reference.from_mask(0, WHOLE_FRAME, labels[0] > 0)
+    assert drop_scraps(Finder(Shot(frames.__getitem__, range(3)), None), vote, Rules()).mask[labels[0] == 2].all()

@@ -7,7 +7,7 @@ import numpy as np
 
 from isomer.masks import iou
 from isomer.objects.rules import RULES
-from isomer.tracking.disputes import apply_verdicts, judge_disputes
+from isomer.tracking.disputes import apply_verdicts, drop_scraps, judge_disputes
 from isomer.tracking.references import Finder, Reference
 from isomer.tracking.rules import Rules
 from isomer.tracking.tracks import RunPass
@@ -29,6 +29,7 @@ def agree(
     def conclude(drawn: Sequence[Reference]) -> list[Reference]:
         return [_rate(mask, vote, rules) for mask, vote in zip(apply_verdicts(drawn, verdicts), votes, strict=True)]
 
+    votes = [drop_scraps(finder, vote, rules) for vote in votes]
     drawn = draw_from_others(finder, votes, known, rules, run)
 
     # SAM 2 copies a mistake that neighboring votes share. So what comes and goes is judged once, for all anchors.

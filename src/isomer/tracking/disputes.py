@@ -9,9 +9,11 @@ from typing import NamedTuple
 
 import numpy as np
 
+from isomer.flow.correspondence import Correspondence
 from isomer.flow.own_motion import measure_motion_against_surroundings
+from isomer.flow.warp import resize_map
 from isomer.masks import Logits, Mask, iou, to_probability
-from isomer.objects.geometry import coverage, draw_box, split_regions, subtract
+from isomer.objects.geometry import contact, coverage, draw_box, split_regions, subtract
 from isomer.tracking.close_up import CERTAIN, WHOLE_FRAME, place_window
 from isomer.tracking.references import Finder, Reference
 from isomer.tracking.rules import Rules
@@ -21,6 +23,7 @@ from isomer.tracking.tracks import RunPass
 _STEP = 2  # frames over which motion is measured
 _FLOW_NOISE = 0.001  # motion, as a fraction of the diagonal, that the flow shows for a thing at rest
 _PARALLAX = 2 / 3  # fraction of its surroundings' motion by which that of scenery may differ
+_SAME_PICTURE = 0.75  # mean confidence of the flow from which on a place has not changed
 _MOST = 0.75  # fraction of the anchors
 
 
@@ -38,6 +41,22 @@ class _Opinions(NamedTuple):
     drawn: Reference
 
 
+def drop_scraps(finder: Finder, vote: Reference, rules: Rules) -> Reference:
+    """Return a vote without the small separate regions that rest while its subject moves, such as a railing.
+
+    All votes may have them, so no dispute would arise.
+    """
+    regions = split_regions(vote.mask, 0)
+    if len(regions) < 2 or rules.keeps_doubtful:
+        return vote
+    subject, *others = regions
+    small = [region for region in others if np.count_nonzero(region) < rules.max_scrap * np.count_nonzero(subject)]
+    scraps = [region for region in small[: rules.max_parts] if _rests(finder, region, vote)]
+    if not (scraps and moves_by_itself(finder, subject, vote)):
+        return vote
+    return replace(vote, logits=np.where(np.any(scraps, 0), -CERTAIN, vote.logits))
+
+
 def judge_disputes(
     finder: Finder,
     votes: Sequence[Reference],
@@ -52,8 +71,10 @@ def judge_disputes(
     """
     anchors = {vote.position: _Opinions(vote, other) for vote, other in zip(votes, drawn, strict=True)}
     usual_area = measure_usual_area([*votes, *known])
-    disputed = _find_disputed_regions(anchors, rules.min_area * usual_area, rules)
-    disputed = chain(disputed, _find_successors(finder, drawn))
+    min_area = rules.min_area * usual_area
+    separate = _find_separate_regions(anchors, min_area, rules)
+    touching = _find_touching_parts(anchors, min_area, rules)
+    disputed = chain(separate, touching, _find_successors(finder, drawn))
     regions = sorted(disputed, key=lambda region: -np.count_nonzero(region.mask))
     verdicts: list[Verdict] = []
     while regions and len(verdicts) < rules.max_disputes:
@@ -100,7 +121,7 @@ def _leave(anchor: Reference, thing: Logits) -> Reference:
     return replace(anchor, logits=np.where(is_removed, -CERTAIN, anchor.logits))
 
 
-def _find_disputed_regions(anchors: Mapping[int, _Opinions], min_area: float, rules: Rules) -> Iterator[Reference]:
+def _find_separate_regions(anchors: Mapping[int, _Opinions], min_area: float, rules: Rules) -> Iterator[Reference]:
     """Yield the separate regions that only one of the two opinions about an anchor has, or only some anchors."""
     drawn_regions = [split_regions(anchor.drawn.mask, min_area) for anchor in anchors.values()]
     common = min(filter(None, drawn_regions), key=len, default=[])
@@ -113,6 +134,14 @@ def _find_disputed_regions(anchors: Mapping[int, _Opinions], min_area: float, ru
         only_drawn = [mask for mask in shared if coverage(vote.mask, mask) < rules.min_overlap]
         for mask in *only_voted, *only_drawn, *further:
             yield Reference.from_mask(drawn.position, drawn.window, mask)
+
+
+def _find_touching_parts(anchors: Mapping[int, _Opinions], min_area: float, rules: Rules) -> Iterator[Reference]:
+    """Yield what sticks out of a vote in its drawn mask. SAM 2 has taken it from other votes, perhaps only a few."""
+    for vote, drawn in anchors.values():
+        for part in split_regions(subtract(drawn.mask, vote.mask), min_area):
+            if 0 < contact(part, drawn.mask & ~part) < rules.max_contact:
+                yield Reference.from_mask(drawn.position, drawn.window, part)
 
 
 def _compare(region: Mask, other: Mask) -> float:
@@ -187,9 +216,21 @@ def _measure_moving_area(finder: Finder, sightings: Mapping[int, Logits], anchor
 
 def moves_by_itself(finder: Finder, mask: Mask, vote: Reference) -> bool:
     """Whether a mask in the frame of a vote moves against the background around it."""
-    position = vote.position
-    others = [position + step for step in (_STEP, -_STEP, 1, -1) if position + step in finder.frames]
-    if not (others and mask.any()):
+    link = _link_to_neighbor(finder, vote.position) if mask.any() else None
+    if link is None:
         return False
-    own, surroundings = measure_motion_against_surroundings(finder.frames.link(position, others[0]), mask, vote.mask)
+    own, surroundings = measure_motion_against_surroundings(link, mask, vote.mask)
     return own > max(_FLOW_NOISE, _PARALLAX * surroundings)
+
+
+def _rests(finder: Finder, mask: Mask, vote: Reference) -> bool:
+    """Whether a small mask is known to rest. The flow does not follow a thrown ball, but it notices the change."""
+    link = _link_to_neighbor(finder, vote.position)
+    if link is None or resize_map(link.confidence, *mask.shape)[mask].mean() < _SAME_PICTURE:
+        return False
+    return not moves_by_itself(finder, mask, vote)
+
+
+def _link_to_neighbor(finder: Finder, position: int) -> Correspondence | None:
+    others = [position + step for step in (_STEP, -_STEP, 1, -1) if position + step in finder.frames]
+    return finder.frames.link(position, others[0]) if others else None

@@ -49,7 +49,7 @@ def find_held_things(
 def _find_extra(vote: Reference, agreed: Reference, min_area: float, rules: Rules) -> Reference:
     """Return what sticks out of a mask in its vote. Votes are coarse, so they also fill the gaps between limbs."""
     regions = split_regions(subtract(vote.mask, agreed.mask), min_area)
-    sticking_out = [region for region in regions if 0 < contact(region, agreed.mask) < rules.min_overlap]
+    sticking_out = [region for region in regions if 0 < contact(region, agreed.mask) < rules.max_contact]
     return Reference.from_mask(vote.position, agreed.window, np.any([np.zeros_like(vote.mask), *sticking_out], 0))
 
 

@@ -39,6 +39,10 @@ class Rules:
     min_area: float = 0.03
     # fraction of a region that another mask has to cover, so that it counts as showing the same thing
     min_overlap: float = 0.3
+    # fraction of its outline up to which a part may border on the subject, and still count as a thing of its own
+    max_contact: float = 0.3
+    # area below which a separate region of a vote has to move, as a fraction of that of its largest
+    max_scrap: float = 0.1
     # support from which on a disputed thing is taken although it rests
     support_at_rest: float = 0.6
     # area in which the votes show a thing while it moves, summed over the anchors, from which on it is taken
