@@ -101,20 +101,6 @@ def test_a_subject_with_weak_votes_stays_where_a_vote_has_only_something_else():
 
 
 @pytest.mark.heavy
-def test_a_touching_thing_at_rest_in_some_votes_does_not_come_and_go():
-    host, mug = (
-        MovingBox(RED, (90, 110), lambda index: (30, 40 + index)),
-        MovingBox(BLUE, (50, 44), lambda _: (120, 90)),
-    )
-    images, labels = render(host, mug)
-    votes = np.where(labels == 2, 0.6, labels == 1)
-    votes[[3, 10]] = np.where(labels == 2, 0.4, labels == 1)[[3, 10]]
-    masks = track(images, votes)
-    assert max(mask[labels[position] == 2].mean() for position, mask in masks.items()) < 0.1
-    assert find_worst_overlap(masks, labels == 1) > 0.9
-
-
-@pytest.mark.heavy
 @pytest.mark.parametrize(
     ("host_speed", "speed", "is_taken"), [(3, 0, False), (3, 3, True), (0, 0, True)], ids=["rests", "moves", "all rest"]
 )

@@ -13,7 +13,7 @@ from isomer.flow.correspondence import Correspondence
 from isomer.flow.own_motion import measure_motion_against_surroundings
 from isomer.flow.warp import resize_map
 from isomer.masks import Logits, Mask, iou, to_probability
-from isomer.objects.geometry import contact, coverage, draw_box, split_regions, subtract
+from isomer.objects.geometry import coverage, draw_box, split_regions, subtract
 from isomer.tracking.close_up import CERTAIN, WHOLE_FRAME, place_window
 from isomer.tracking.references import Finder, Reference
 from isomer.tracking.rules import Rules
@@ -71,10 +71,8 @@ def judge_disputes(
     """
     anchors = {vote.position: _Opinions(vote, other) for vote, other in zip(votes, drawn, strict=True)}
     usual_area = measure_usual_area([*votes, *known])
-    min_area = rules.min_area * usual_area
-    separate = _find_separate_regions(anchors, min_area, rules)
-    touching = _find_touching_parts(anchors, min_area, rules)
-    disputed = chain(separate, touching, _find_successors(finder, drawn))
+    disputed = _find_disputed_regions(anchors, rules.min_area * usual_area, rules)
+    disputed = chain(disputed, _find_successors(finder, drawn))
     regions = sorted(disputed, key=lambda region: -np.count_nonzero(region.mask))
     verdicts: list[Verdict] = []
     while regions and len(verdicts) < rules.max_disputes:
@@ -121,7 +119,7 @@ def _leave(anchor: Reference, thing: Logits) -> Reference:
     return replace(anchor, logits=np.where(is_removed, -CERTAIN, anchor.logits))
 
 
-def _find_separate_regions(anchors: Mapping[int, _Opinions], min_area: float, rules: Rules) -> Iterator[Reference]:
+def _find_disputed_regions(anchors: Mapping[int, _Opinions], min_area: float, rules: Rules) -> Iterator[Reference]:
     """Yield the separate regions that only one of the two opinions about an anchor has, or only some anchors."""
     drawn_regions = [split_regions(anchor.drawn.mask, min_area) for anchor in anchors.values()]
     common = min(filter(None, drawn_regions), key=len, default=[])
@@ -134,14 +132,6 @@ def _find_separate_regions(anchors: Mapping[int, _Opinions], min_area: float, ru
         only_drawn = [mask for mask in shared if coverage(vote.mask, mask) < rules.min_overlap]
         for mask in *only_voted, *only_drawn, *further:
             yield Reference.from_mask(drawn.position, drawn.window, mask)
-
-
-def _find_touching_parts(anchors: Mapping[int, _Opinions], min_area: float, rules: Rules) -> Iterator[Reference]:
-    """Yield what sticks out of a vote in its drawn mask. SAM 2 has taken it from other votes, perhaps only a few."""
-    for vote, drawn in anchors.values():
-        for part in split_regions(subtract(drawn.mask, vote.mask), min_area):
-            if 0 < contact(part, drawn.mask & ~part) < rules.max_contact:
-                yield Reference.from_mask(drawn.position, drawn.window, part)
 
 
 def _compare(region: Mask, other: Mask) -> float:

@@ -39,8 +39,6 @@ class Rules:
     min_area: float = 0.03
     # fraction of a region that another mask has to cover, so that it counts as showing the same thing
     min_overlap: float = 0.3
-    # fraction of its outline up to which a part may border on the subject, and still count as a thing of its own
-    max_contact: float = 0.3
     # area below which a separate region of a vote has to move, as a fraction of that of its largest
     max_scrap: float = 0.1
     # support from which on a disputed thing is taken although it rests
@@ -53,6 +51,8 @@ class Rules:
     held_votes: int = 2
     # area from which on a region of a vote may be one, as a fraction of the usual area of the objects
     min_held_area: float = 0.012
+    # fraction of its outline up to which such a region may border on the objects
+    max_contact: float = 0.3
 
     # Single objects
     # parts into which the agreed mask is divided at most, and bystanders that are followed at one time
