@@ -13,7 +13,8 @@ from isomer.datasets.synthetic.scene import Image
 from isomer.masks import probability_to_uint8
 from isomer.options.object_names import CATEGORY_IDS
 from isomer.runtime.networks.sam2 import SMALL_SIDE, load_sam2
-from isomer.tracking.close_up import CloseUp, place_tight_window
+from isomer.tracking.close_up import CloseUp
+from isomer.tracking.small_close_up import place_tight_window
 
 _ANIMALS = range(16, 26)  # IDs of COCO
 _MAY_BE_HAIRY = {"person", "teddy bear", "unknown"}

@@ -1,5 +1,6 @@
 """The passes, with SAM 2 itself. The votes are the true masks, with the mistakes that a test names."""
 
+import cv2
 import numpy as np
 import pytest
 from drawn_objects import BLUE, RED, MovingBox, render_boxes
@@ -117,3 +118,11 @@ def test_a_ball_that_is_too_fast_for_the_flow_is_no_scrap():
     frames = [Frame(position, image, position / 24, str(position)) for position, image in enumerate(images)]
     vote = Reference.from_mask(0, WHOLE_FRAME, labels[0] > 0)
     assert drop_scraps(Finder(Shot(frames.__getitem__, range(3)), None), vote, Rules()).mask[labels[0] == 2].all()
+
+
+@pytest.mark.heavy
+def test_the_rim_that_all_votes_share_is_not_copied():
+    images, labels = render(HOST, length=9)
+    votes = np.array([cv2.dilate(mask, np.ones((9, 9))) for mask in labels]) > 0
+    assert find_worst_overlap(dict(enumerate(votes)), labels > 0) < 0.87
+    assert find_worst_overlap(track(images, votes), labels > 0) > 0.92

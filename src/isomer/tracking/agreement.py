@@ -2,15 +2,19 @@
 
 from collections.abc import Sequence
 from dataclasses import replace
+from functools import partial
 
 import numpy as np
 
 from isomer.masks import iou
+from isomer.objects.geometry import split_regions, subtract
 from isomer.objects.rules import RULES
 from isomer.tracking.disputes import apply_verdicts, drop_scraps, judge_disputes
 from isomer.tracking.references import Finder, Reference
 from isomer.tracking.rules import Rules
 from isomer.tracking.tracks import RunPass
+
+_SURE = np.float32(4)  # logit up to which a mask guides its new outline
 
 
 def agree(
@@ -38,7 +42,8 @@ def agree(
 
     # Its own masks are better references than the votes, above all where both agree.
     for _ in range(min(rules.rounds, len(votes)) - 1):
-        agreed = conclude(draw_from_others(finder, agreed, known, rules, run))
+        outlined = run(partial(_outline_again, finder, rules), agreed)
+        agreed = conclude(draw_from_others(finder, outlined, known, rules, run))
     return agreed
 
 
@@ -65,6 +70,21 @@ def sharpen(
     drawn = draw_from_others(finder, agreed, known, rules, run)
     pairs = zip(drawn, agreed, strict=True)
     return [replace(new, trust=old.trust) if iou(new.mask, old.mask) > RULES.same_mask else old for new, old in pairs]
+
+
+def _outline_again(finder: Finder, rules: Rules, anchor: Reference) -> Reference:
+    """Return an anchor with the rims that SAM 2 draws from points. From references, it copies those of the votes.
+
+    Points do not tell it what belongs to the subject, so no thick part is added or lost.
+    """
+    mask = anchor.mask
+    for region in split_regions(mask, rules.min_area * np.count_nonzero(mask))[: rules.max_outlines]:
+        rough = np.where(anchor.mask & ~region, -_SURE, anchor.logits.clip(-_SURE, _SURE))
+        outline = finder.read_close_up(anchor.position, anchor.window).outline(rough) > 0
+        is_thick = subtract(region, outline) | subtract(outline, region) | (outline & ~region & anchor.mask)
+        if (outline & region).any():
+            mask = np.where((outline ^ region) & ~is_thick, outline, mask)
+    return replace(Reference.from_mask(anchor.position, anchor.window, mask), trust=anchor.trust)
 
 
 def _choose_references(

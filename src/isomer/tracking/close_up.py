@@ -18,7 +18,6 @@ CERTAIN = np.float32(10)
 WHOLE_FRAME: Box = (0.0, 0.0, 1.0, 1.0)
 _CORNERS = PointKind.TOP_LEFT, PointKind.BOTTOM_RIGHT
 _MARGIN = 0.2  # space around the object, as a fraction of its longer side
-_TIGHT_MARGIN, _MIN_SPACE = 0.08, 8  # the same for a small close-up, and the pixels that are added to it
 _GRID = 12  # windows begin and end at multiples of this part of the frame, so that similar masks share their features
 _NEARLY_BEST = 0.75  # fraction of the best estimated IoU from which on a larger mask is preferred
 _ROUGH_WEIGHT = 0.3  # of the logits of a rough mask in its outline, so that parts stay about which SAM 2 is unsure
@@ -69,18 +68,6 @@ def place_window(around: Mask) -> Box:
     last = np.maximum(last, np.ceil(_GRID * (corner + sides - 0.5) / size))
     x, y, width, height = (np.r_[first, last - first] / _GRID).tolist()
     return WHOLE_FRAME if width * height > 0.7 else (x, y, width, height)
-
-
-def place_tight_window(around: Mask) -> Box:
-    """Return the part of the frame for a small close-up, which has no pixels to spare and shares no features."""
-    if not around.any():
-        return WHOLE_FRAME
-    size = np.array(around.shape[::-1])
-    corner, sides = np.reshape(box_around(around), (2, 2)) * size
-    space = _TIGHT_MARGIN * sides.max() + _MIN_SPACE
-    start, end = np.maximum(corner - space, 0) / size, np.minimum(corner + sides + space, size) / size
-    x, y, width, height = np.r_[start, end - start].tolist()
-    return x, y, width, height
 
 
 class CloseUp:

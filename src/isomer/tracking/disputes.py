@@ -24,6 +24,7 @@ _STEP = 2  # frames over which motion is measured
 _FLOW_NOISE = 0.001  # motion, as a fraction of the diagonal, that the flow shows for a thing at rest
 _PARALLAX = 2 / 3  # fraction of its surroundings' motion by which that of scenery may differ
 _SAME_PICTURE = 0.75  # mean confidence of the flow from which on a place has not changed
+_MAX_SCRAPS = 12  # of a vote whose motion is measured
 _MOST = 0.75  # fraction of the anchors
 
 
@@ -51,7 +52,7 @@ def drop_scraps(finder: Finder, vote: Reference, rules: Rules) -> Reference:
         return vote
     subject, *others = regions
     small = [region for region in others if np.count_nonzero(region) < rules.max_scrap * np.count_nonzero(subject)]
-    scraps = [region for region in small[: rules.max_parts] if _rests(finder, region, vote)]
+    scraps = [region for region in small[:_MAX_SCRAPS] if _rests(finder, region, vote)]
     if not (scraps and moves_by_itself(finder, subject, vote)):
         return vote
     return replace(vote, logits=np.where(np.any(scraps, 0), -CERTAIN, vote.logits))

@@ -16,14 +16,15 @@ from isomer.flow.warp import resize_map
 from isomer.masks import Logits, Mask, Probability, to_probability
 from isomer.objects.filling.filler import Detail, FilledFrame, PreviousFrame, fill_frame
 from isomer.runtime.networks.hair import UNKNOWN_HAIR
-from isomer.runtime.networks.sam2 import SMALL_SIDE, Memory, Sam2
+from isomer.runtime.networks.sam2 import Memory, Sam2
 from isomer.system.once import Once
 from isomer.system.prefetch import check_stop
 from isomer.system.timing import timed
-from isomer.tracking.close_up import CloseUp, Sought, place_tight_window
+from isomer.tracking.close_up import CloseUp
 from isomer.tracking.gaps import divide, measure_gap
 from isomer.tracking.references import Reference
 from isomer.tracking.scenery import is_scenery
+from isomer.tracking.small_close_up import SmallCloseUp
 from isomer.tracking.tracks import Track
 
 _FLOW_WEIGHT = 1.2  # of the logits that the flow brings, where it is reliable; they have twice the resolution
@@ -63,7 +64,7 @@ class KeyFrame:
             return self.united
         return self.drawn.get(partial(detail.draw_key, frames, self.position, self.united))
 
-    def read_hair(self, close_up: CloseUp) -> None:
+    def read_hair(self, close_up: CloseUp | SmallCloseUp) -> None:
         """Set `hair` from a close-up of the objects."""
         self.hair = close_up.find_hair(self.united, self.hair.shape)
 
@@ -71,7 +72,7 @@ class KeyFrame:
         """Return the objects' memories for small close-ups. Those of the full size would lose much, if reduced."""
 
         def memorize() -> dict[Track, Memory]:
-            close_up = _look_closely(sam, frames, self.position, self.united > 0.5)
+            close_up = SmallCloseUp(sam, frames.image(self.position), self.united > 0.5)
             return {track: close_up.memorize(reference.logits) for track, reference in self.references.items()}
 
         return self._memories.get(memorize) if self.references else {}
@@ -176,21 +177,17 @@ def _find_small(
     around: Mask,
     expected: Mapping[Track, Mask],
     keys: Collection[KeyFrame],
-) -> tuple[dict[Track, Logits], CloseUp]:
+) -> tuple[dict[Track, Logits], SmallCloseUp]:
     """Return the logits of the objects that SAM 2 finds in a small close-up, and that; it is widened once if needed."""
     memories = [key.recall(sam, frames) for key in keys]
-    sought = [Sought([known[t] for known in memories if t in known], (), mask) for t, mask in expected.items()]
+    of_each = [[known[track] for known in memories if track in known] for track in expected]
     found: dict[Track, Logits] = {}
     for _ in range(2):
-        close_up = _look_closely(sam, frames, position, around)
-        proposals = zip(expected, close_up.find_all(sought), strict=True)
-        found = {track: proposal.logits for track, proposal in proposals if proposal}
+        close_up = SmallCloseUp(sam, frames.image(position), around)
+        answers = zip(expected, close_up.find_all(of_each, list(expected.values())), strict=True)
+        found = {track: logits for track, logits in answers if logits is not None}
         masks = [logits > 0 for logits in found.values()]
         if not any(map(close_up.cuts_off, masks)):
             break
         around = np.any([around, *masks], 0)
     return found, close_up
-
-
-def _look_closely(sam: Sam2, frames: FrameWindow, position: int, around: Mask) -> CloseUp:
-    return CloseUp(sam, frames.image(position), place_tight_window(around), around.shape, SMALL_SIDE)

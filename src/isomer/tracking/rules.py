@@ -29,6 +29,8 @@ class Rules:
     rounds: int = 2
     # references from which SAM 2 draws a frame; the time of its attention grows with their number
     references: int = 4
+    # regions of an anchor that are outlined again between the rounds, the largest first
+    max_outlines: int = 3
     # trust that a reference loses with each anchor between it and the frame
     distance_cost: float = 0.02
 
