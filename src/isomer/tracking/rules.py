@@ -75,7 +75,7 @@ class Rules:
     # their largest distance in frames
     max_distance: int = 48
     # gap that filling may bridge, and frames for which; one that lasts longer has to be smaller. See `gaps.py`
-    max_gap: float = 3
+    max_gap: float = 2
     gap_frames: int = 12
     # gap that the flow alone may bridge; above it, SAM 2 reads a small close-up
     max_flow_gap: float = 0.6
