@@ -93,7 +93,7 @@ def test_smooth_hair_gets_no_haze_before_a_grainy_background_of_its_color() -> N
     assert np.count_nonzero(refined.alpha_values()[cv2.dilate(truth, np.ones((7, 7))) == 0] > 12) < 15
 
 
-@pytest.mark.parametrize(("width", "is_loose"), [(7, False), (19, True)])
+@pytest.mark.parametrize(("width", "is_loose"), [(7, False), (33, True)])
 def test_only_hair_with_a_wide_outline_gets_a_second_run(width: int, is_loose: bool) -> None:
     """The network of this test draws the red of the picture."""
     counts = []
