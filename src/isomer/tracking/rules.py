@@ -78,7 +78,7 @@ class Rules:
     max_gap: float = 2
     gap_frames: int = 12
     # gap that the flow alone may bridge; above it, SAM 2 reads a small close-up
-    max_flow_gap: float = 0.6
+    max_flow_gap: float = 1
     # frames that pay for one further key frame; this bounds the time of a video that the flow cannot follow
     frames_per_key: float = 4
     # weight of the two key frames around a new one in its logits, where the picture is the same
