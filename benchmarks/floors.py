@@ -50,7 +50,7 @@ _WRONG_POINTS = {"held": 21.2, "touching": 3.5, "held and touching": 10.7}
 
 FLOORS = {
     "default": {
-        "whole": {"J": 94.8, "flawed": 17, "pops": 2.3, "held": 81, "hazy": 6},
+        "whole": {"J": 94.8, "flawed": 14, "pops": 2.3, "held": 81, "hazy": 6},
         "everyday": {"J": 95.0},
         "davis-dev": {"J&F": 89.2},
         "davis-train": {"J&F": 89.0},
