@@ -30,7 +30,8 @@ SEEKABLE: dict[str, dict[str, Any]] = {
     "edit-list.mp4": X264 | {"times": [0.04 * (index - 3) for index in range(COUNT)]},
     "rounded.mkv": X264 | {"fps": Fraction(30000, 1001), "audio": True},
     "broadcast.ts": X264 | {"audio": True},
-    "hevc.mp4": {"codec": "libx265", "options": {"x265-params": "keyint=10:log-level=0:pools=none"}},
+    # Without a pool, x265 for Windows divides by zero in such small frames, if it has run before.
+    "hevc.mp4": {"codec": "libx265", "options": {"x265-params": "keyint=10:log-level=0:pools=1:frame-threads=1"}},
     "vp8.webm": {"codec": "libvpx", "options": {"g": "10"}},
     "vp9.webm": {"codec": "libvpx-vp9", "options": {"g": "10", "deadline": "realtime"}},
     "prores.mov": {"codec": "prores", "pixel_format": "yuv422p10le"},
