@@ -157,3 +157,21 @@ def test_a_flaw_that_was_gone_comes_back_only_if_it_is_recognized(color_sam):
     doubt_all_answers(color_sam)
     session.add(remove(0, 142, 92))
     assert list_frames_with(session, thing) == [2]
+
+
+@pytest.mark.parametrize(("level", "lasts"), [(20, False), (70, True)], ids=["traces", "visible specks"])
+def test_only_visible_specks_at_its_place_prolong_a_flaw(level, lasts):
+    frames, labels = zip(*render_boxes([BODY], 10), strict=True)
+    images = [frame.image.copy() for frame in frames]
+    for position, image in enumerate(images):
+        image[:, 140:] = (120, 200)[position % 2] if position else 30  # no later frame shows the marked picture
+    session = Session(images, store_labels(labels))
+    for position in range(10):
+        values = session.results.maps[position].copy()
+        values[40 + 10 * position :][:3, 190:193] = level if position else 70
+        session.results.store_frame(position, values, None, np.uint8(values > 127))
+    session.add(Correction(0, brush=Stroke(((190 / WIDTH, 0.2), (190 / WIDTH, 0.8)), 25 / HEIGHT, True)))
+    session.finish()
+    is_clean = [values[:, 150:230].max() <= 1 for values in session.results.maps]
+    assert all(is_clean[:5])
+    assert is_clean[9] == lasts

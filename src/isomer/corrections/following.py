@@ -75,9 +75,15 @@ class _Frame:
     known: Logits  # evidence from pixels that look as in corrected frames
     flaw: Mask
     shape: Probability | None = None
+    is_found: bool = False  # whether it has the flaw itself, however faint, and not only specks at its place
     mends: bool = False  # whether it has more of the flaw than faint specks
     is_recognized: bool = False
     is_guess: bool = False  # whether it mends what SAM 2 neither recognizes nor clearly finds wrong
+
+    @property
+    def is_visible(self) -> bool:
+        """Whether mending its flaw can be seen."""
+        return bool(np.count_nonzero(self.flaw & self.stored.conspicuous) >= _MIN_VISIBLE)
 
     @property
     def is_in_doubt(self) -> bool:
@@ -129,7 +135,7 @@ class FlawFollower:
                 frame = replace(last, position=position) if last else self._repeat_mark(position, trail)
             else:
                 frame, trail = self._visit(position, self._carry(trail, image), was_gone=may_end and misses > 0)
-                misses = 0 if frame.flaw.any() else misses + 1
+                misses = 0 if frame.is_found or frame.is_visible else misses + 1  # any outline has traces to sweep
                 doubts = 0 if frame.is_recognized else doubts + frame.mends
             if may_end and doubts >= _MAX_DOUBTS:  # it has gone over to something else, in all of these frames
                 waiting = [earlier for earlier in waiting if earlier.is_recognized]
@@ -200,6 +206,7 @@ class FlawFollower:
         if was_gone and mended.any() and not frame.is_recognized:
             found = mended = np.zeros_like(found)
         frame.flaw, frame.mends = found | self._sweep(arrival.marked & (evidence > 0), stored), bool(mended.any())
+        frame.is_found = bool(found.any())
         if frame.mends and not frame.is_recognized:
             frame.is_guess = float((evidence - known)[mended].mean()) < _RECOGNIZED
 
@@ -277,5 +284,4 @@ class FlawFollower:
 
 
 def _finish(frame: _Frame) -> Finding:
-    is_visible = np.count_nonzero(frame.flaw & frame.stored.conspicuous) >= _MIN_VISIBLE
-    return Finding(frame.position, frame.flaw, frame.shape if frame.flaw.any() else None, bool(is_visible))
+    return Finding(frame.position, frame.flaw, frame.shape if frame.flaw.any() else None, frame.is_visible)
