@@ -135,7 +135,8 @@ class FlawFollower:
                 frame = replace(last, position=position) if last else self._repeat_mark(position, trail)
             else:
                 frame, trail = self._visit(position, self._carry(trail, image), was_gone=may_end and misses > 0)
-                misses = 0 if frame.is_found or frame.is_visible else misses + 1  # any outline has traces to sweep
+                # Invisible traces do not count: they lie beside every outline, so following would never end.
+                misses = 0 if frame.is_found or frame.is_visible else misses + 1
                 doubts = 0 if frame.is_recognized else doubts + frame.mends
             if may_end and doubts >= _MAX_DOUBTS:  # it has gone over to something else, in all of these frames
                 waiting = [earlier for earlier in waiting if earlier.is_recognized]
