@@ -47,9 +47,7 @@ def _simulate_memories(sam: Sam2VideoModel, images: Sequence[Inputs]) -> Iterato
         memories.append(MemoryEncoder(sam)(coarse, mask))
         pointers.append(pointer[0, -1])
         recent = {"coarse": coarse, "memories": torch.stack(memories[-2:]), "pointers": torch.stack(pointers[-2:])}
-        count = len(memories[-2:])
-        recent |= {"places": torch.arange(CELLS**2).repeat(count, 1), "ages": torch.arange(count)}
-        yield {name: values.numpy() for name, values in recent.items()}
+        yield {name: values.numpy() for name, values in recent.items()} | {"ages": np.arange(len(memories[-2:]))}
 
 
 @torch.no_grad()
@@ -64,7 +62,7 @@ def export_sam2(sam: Sam2VideoModel, folder: Path, images: Sequence[NDArray[np.u
             {n: side * SIDE_STEP // SIDE * steps for n, side in enumerate(grid.shape) if side % CELLS == 0}
             for grid in grids.values()
         ]
-        sizes += [{0: Dim.DYNAMIC} | ({} if key in ("pointers", "ages") else {1: Dim.DYNAMIC}) for key in lists]
+        sizes += [{0: Dim.DYNAMIC} | ({1: Dim.DYNAMIC} if values.ndim == 3 else {}) for values in lists.values()]
         if name == "decoder":
             sizes[2][0] = sizes[-1][0] = Dim("objects", min=1)
         model = export_onnx(part.eval(), grids | lists, sizes, *outputs.split()).model_proto
@@ -82,8 +80,7 @@ def export_sam2(sam: Sam2VideoModel, folder: Path, images: Sequence[NDArray[np.u
     prompt = {"fine": fine, "middle": middle, "coarse": objects, "mask": torch.zeros(MASK_SIDE, MASK_SIDE)}
     write("decoder", Decoder(sam), "logits qualities pointers visibility", prompt, points=torch.zeros(2, 3, 3))
     write("memory_encoder", MemoryEncoder(sam), "memory", {"coarse": coarse, "mask": torch.zeros(SIDE, SIDE)})
-    memories = {"memories": torch.zeros(3, 99, 64), "places": torch.arange(99).repeat(3, 1)}
-    memories |= {"pointers": torch.zeros(3, 256), "ages": torch.arange(3)}
+    memories = {"memories": torch.zeros(3, CELLS**2, 64), "pointers": torch.zeros(3, 256), "ages": torch.arange(3)}
     write("memory_attention", MemoryAttention(sam), "features", {"coarse": coarse}, **memories)
 
 

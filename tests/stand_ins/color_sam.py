@@ -48,7 +48,7 @@ class ColorSam:
         )
         largest = np.bincount(features.fine[inside], minlength=1).argmax()
         colors = [color for color in range(1, 7) if shares[color] > 0.5 or color == largest]
-        return Memory(inside, np.flatnonzero(inside), np.array(colors, int))
+        return Memory(inside, np.array(colors, int))
 
     def attend(self, features: Features, references: Sequence[Memory], *recent: Memory | None) -> Features:
         """Find the colors that at least half of the references have, as SAM 2 draws what they have in common."""

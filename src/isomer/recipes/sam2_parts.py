@@ -146,23 +146,13 @@ class MemoryAttention(_Part):
     The attention is written out for speed: it averages the memories' 64 channels, and projects only the result to 256.
     """
 
-    def forward(self, coarse: Tensor, memories: Tensor, places: Tensor, pointers: Tensor, ages: Tensor) -> Tensor:
-        """Return the features.
-
-        Args:
-            coarse: The features of the image, [1, 256, h, h].
-            memories: Some cells of each memory, [N, K, 64].
-            places: Their numbers in its grid, row by row, int64 [N, K].
-            pointers: The pointer of each memory, [N, 256].
-            ages: 0 for a given mask, else its distance in frames, up to 6; int64 [N].
-        """
+    def forward(self, coarse: Tensor, memories: Tensor, pointers: Tensor, ages: Tensor) -> Tensor:
+        """Return the features; `ages`, int64 [N], are 0 for a given mask, else its distance in frames, up to 6."""
         sam, side = self.sam, coarse.shape[2]
         angles = (_list_cells(side)[..., None] * sam.memory_attention.rotary_emb.inv_freq).flatten(1)
         rotate = partial(_rotate, angles.cos(), angles.sin())
-        rotate_memory = partial(_rotate, F.embedding(places, angles.cos()), F.embedding(places, angles.sin()))
         x = coarse[0].flatten(1).T + (0.1 * _embed_cells(side, 256) - sam.no_memory_embedding[0])
-        memory_keys = memories + F.embedding(places, _embed_cells(side, 64))
-        memory_keys = memory_keys + sam.memory_temporal_positional_encoding[(ages + 6) % 7, 0]
+        memory_keys = memories + _embed_cells(side, 64) + sam.memory_temporal_positional_encoding[(ages + 6) % 7, 0]
         times = sam.temporal_positional_encoding_projection_layer(get_1d_sine_pe(ages.clamp(min=1) / 15, 256))
         pointer_keys = (pointers.view(-1, 4, 64) + times[:, None]).flatten(0, 1)
         values = torch.cat([memories.flatten(0, 1), pointers.view(-1, 64)])
@@ -170,7 +160,7 @@ class MemoryAttention(_Part):
             own, other, y = layer.self_attn, layer.cross_attn_image, layer.layer_norm1(x)
             x = x + own.o_proj(_attend(rotate(own.q_proj, y), rotate(own.k_proj, y), own.v_proj(y)))
             keys = [
-                rotate_memory(other.k_proj, memory_keys).flatten(0, 1),
+                rotate(other.k_proj, memory_keys).flatten(0, 1),
                 torch.cat(_halves(other.k_proj, pointer_keys), 1),
             ]
             queries = rotate(other.q_proj, layer.layer_norm2(x))

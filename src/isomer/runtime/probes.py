@@ -113,8 +113,8 @@ def _sam2_decoder() -> Inputs:
 def _sam2_memory_attention() -> Inputs:
     """Return those of a small image: among more random cells, attention in integers comes close to the tolerance."""
     cells, pointers = _features(14, 14, 64, 0.6).reshape(-1, 64), _features(2, 1, 256, 0.6)[:, 0]
-    memories = {"memories": np.stack([cells, np.roll(cells, 1, 0)]), "places": np.tile(np.arange(len(cells)), (2, 1))}
-    return {"coarse": _planes(14, 256), **memories, "pointers": pointers, "ages": np.arange(2, dtype="i8")}
+    memories = np.stack([cells, np.roll(cells, 1, 0)])
+    return {"coarse": _planes(14, 256), "memories": memories, "pointers": pointers, "ages": np.arange(2, dtype="i8")}
 
 
 def _raft() -> Inputs:

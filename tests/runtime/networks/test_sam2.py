@@ -26,19 +26,6 @@ def test_the_object_of_one_frame_is_found_in_another(runtime):
 
 
 @pytest.mark.heavy
-def test_a_memory_leaves_out_only_cells_away_from_the_outline():
-    sam, mask = load_sam2(), np.full((28, 28), -1, np.float32)
-    mask[3:14, 10:25] = 1
-    features = sam.encode(FRAMES[0][0].image)
-    is_kept = np.isin(np.arange(28 * 28), sam.memorize(features, mask).places).reshape(28, 28)
-    assert is_kept.mean() == 0.5
-    assert is_kept[cv2.morphologyEx(mask, cv2.MORPH_GRADIENT, np.ones((3, 3))) > 0].all()
-    assert is_kept.reshape(14, 2, 14, 2).any((1, 3)).all()  # no part of the background is unknown
-    for without_outline in np.abs(mask), -np.abs(mask):
-        assert len(set(sam.memorize(features, without_outline).places)) == 28 * 14
-
-
-@pytest.mark.heavy
 def test_objects_in_a_batch_get_the_masks_that_they_get_alone():
     sam = load_sam2()
     (first, labels), (last, _) = FRAMES[0], FRAMES[-1]
@@ -84,8 +71,7 @@ def test_converted_modules_track_like_transformers():
 
     first, (fine, middle, coarse) = map(parts.ImageEncoder(sam), images)
     memory, pointer = parts.MemoryEncoder(sam)(first[2], mask), session.get_output(0, 0, "object_pointer")
-    places = torch.randperm(len(memory))[None]  # their order means nothing
-    coarse = parts.MemoryAttention(sam)(coarse, memory[places], places, pointer.view(1, -1), torch.tensor([0]))
+    coarse = parts.MemoryAttention(sam)(coarse, memory[None], pointer.view(1, -1), torch.tensor([0]))
     no_prompt = torch.zeros(MASK_SIDE, MASK_SIDE), torch.tensor([[[0.0, 0.0, PointKind.NOTHING]]])
     [logits], [qualities], _, _ = parts.Decoder(sam)(fine, middle, coarse, *no_prompt)
     assert (logits[1 + qualities[1:].argmax()] - expected).std() < 0.005 * expected.std()  # its memories are bfloat16

@@ -31,8 +31,6 @@ PLAIN_DECODER = "plain decoder"
 """The decoder for one object without points, which is all that tracking needs. For that one shape it is faster."""
 _LIGHT_PARTS = "memory_encoder", "decoder"
 _PARTS = "encoder", "memory_attention", *_LIGHT_PARTS
-_CELL = 16  # side in pixels of the cells of a memory
-_MIN_CELLS = (SMALL_SIDE // _CELL) ** 2  # a small image has none to spare
 _MAX_INTERPOLATED = 1.5  # reduction up to which cubic interpolation keeps a third of a line of one pixel
 
 
@@ -86,8 +84,7 @@ class Proposal(NamedTuple):
 class Memory(NamedTuple):
     """An image with the mask of an object, by which it is found in other images."""
 
-    cells: NDArray[np.float32]  # those of `_choose_places`, [K, 64]
-    places: NDArray[np.int64]  # their numbers in the grid, row by row
+    cells: NDArray[np.float32]
     pointer: NDArray[np.float32]
 
 
@@ -125,7 +122,6 @@ class Sam2:
         inputs: Inputs = {
             "coarse": features.coarse,
             "memories": np.stack([memory.cells for memory in memories]),
-            "places": np.stack([memory.places for memory in memories]),
             "pointers": np.stack([memory.pointer for memory in memories]),
             "ages": np.maximum(np.arange(len(memories), dtype=np.int64) - len(references) + 1, 0),
         }
@@ -169,9 +165,7 @@ class Sam2:
             pointer = (like or self.decode(features, mask=10 * np.sign(mask))[0]).pointer
             probability = (cv2.resize(mask, size) > 0).astype(np.float32)
         inputs: Inputs = {"coarse": features.coarse, "mask": probability}
-        [cells] = self._get_part("memory_encoder", features.side)(inputs)
-        places = _choose_places(probability)
-        return Memory(cells[places], places, pointer)
+        return Memory(self._get_part("memory_encoder", features.side)(inputs)[0], pointer)
 
     def _get_part(self, part: str, side: int) -> NetworkFunction:
         return (self._small if side == SMALL_SIDE else self._large)[part]
@@ -180,19 +174,6 @@ class Sam2:
 def _load_parts(load: Callable[..., NetworkFunction], light_parts: Sequence[str]) -> dict[str, NetworkFunction]:
     parts = {part: load(part, is_light=part in light_parts) for part in _PARTS}
     return parts | {PLAIN_DECODER: load("decoder", is_light=True, has_one_shape=True)}
-
-
-def _choose_places(probability: Probability) -> NDArray[np.int64]:
-    """Return the cells that a memory keeps of a square mask: every fourth one, and those nearest to the outline.
-
-    The others only repeat their neighbors, and the time of the attention grows with their number.
-    """
-    side = len(probability) // _CELL
-    mask = cv2.resize(probability, (4 * side,) * 2, interpolation=cv2.INTER_AREA) > 0.5
-    inside, outside = (cv2.distanceTransform(part.view(np.uint8), cv2.DIST_L2, 3) for part in (mask, ~mask))
-    distances = np.minimum(inside + outside, 4 * side).reshape(side, 4, side, 4).sum((1, 3))
-    distances[1::2, 1::2] = 0
-    return np.sort(np.argsort(distances, None, kind="stable")[: max(side**2 // 2, _MIN_CELLS)])
 
 
 def _to_square(image: NDArray[np.uint8], side: int) -> NDArray[np.uint8]:
