@@ -51,6 +51,13 @@ def test_anchors_span_a_shot_without_a_long_gap(length):
     assert len(anchors) <= max(8, length / 24 + 2)
 
 
+def test_no_length_of_a_shot_needs_many_more_anchors_than_its_gaps_demand():
+    for length in range(337, 2000, 7):
+        gaps = np.diff(list_anchors(range(length), Rules()))
+        assert gaps.max() <= 48
+        assert len(gaps) <= 1.4 * np.ceil((length - 1) / 48)
+
+
 def test_a_single_frame_is_drawn_from_its_own_vote():
     images, labels = render(HOST, length=1)
     assert find_worst_overlap(track(images, labels > 0), labels > 0) > 0.9

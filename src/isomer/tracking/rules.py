@@ -15,6 +15,8 @@ class Rules:
     anchors: int = 8
     min_spacing: int = 4
     max_spacing: int = 48
+    # further ones that a long shot may get, if that saves more between them
+    spare_anchors: int = 2
     # their largest distance where there is no object yet, so that nobody passes unseen
     search_spacing: int = 12
     # side in pixels of the close-ups that SAM 2 reads in them
@@ -96,7 +98,8 @@ def choose_rules(preset: QualityPreset, is_for_hiding: bool = False) -> Rules:
     rules = Rules(side=side, drawing_side=side, max_spacing=spacing, max_distance=distance, smoothing=preset.smoothing)
     dense = replace(rules, max_distance=min(distance, 6), max_gap=1, frames_per_key=2)
     if is_for_hiding:
-        return replace(dense, max_spacing=min(spacing, 12), max_parts=24, max_bystanders=24, keeps_doubtful=True)
+        many_votes = replace(dense, max_spacing=min(spacing, 12), spare_anchors=0)
+        return replace(many_votes, max_parts=24, max_bystanders=24, keeps_doubtful=True)
     if preset.is_fine:
         return replace(dense, drawing_side=side + SIDE_STEP, max_gap=0.5)
     return rules
