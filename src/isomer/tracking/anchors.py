@@ -11,11 +11,11 @@ from isomer.tracking.rules import Rules
 def spread_anchors(positions: range, rules: Rules) -> list[int]:
     """Return the anchors that decide about a whole shot. Its first and its last frame are among them."""
     first, last = positions[0], positions[-1]
-    needed = math.ceil((last - first) / rules.max_spacing)
+    needed_intervals = math.ceil((last - first) / rules.max_spacing)
 
     # Intervals that are a little too long would all be halved, where one more anchor is enough.
     choices = range(rules.anchors - 1, rules.anchors + rules.spare_anchors)
-    intervals = min(choices, key=lambda count: count * math.ceil(needed / count))
+    intervals = min(choices, key=lambda count: count * math.ceil(needed_intervals / count))
     return _spread(first, last, min(1 + intervals, 2 + (last - first) // rules.min_spacing))
 
 

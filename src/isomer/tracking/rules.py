@@ -15,11 +15,11 @@ class Rules:
     anchors: int = 8
     min_spacing: int = 4
     max_spacing: int = 48
-    # further ones that a long shot may get, if that saves more between them
-    spare_anchors: int = 2
     # their largest distance where there is no object yet, so that nobody passes unseen
     search_spacing: int = 12
-    # side in pixels of the close-ups that SAM 2 reads in them
+    # anchors beyond `anchors` with which a long shot may begin, if it then needs fewer in all
+    spare_anchors: int = 2
+    # side in pixels of the close-ups that SAM 2 reads in the anchors
     side: int = SIDE
 
     # Votes
