@@ -13,7 +13,7 @@ from numpy.typing import NDArray
 from torch import Tensor, nn
 from transformers import Sam2VideoConfig, Sam2VideoModel
 from transformers.models.sam2.modeling_sam2 import Sam2MultiScaleBlock
-from transformers.models.sam2_video.modeling_sam2_video import get_1d_sine_pe
+from transformers.models.sam2_video.modeling_sam2_video import Sam2VideoAttention, get_1d_sine_pe
 
 from isomer.model.encoders.dinov2 import bicubic_weights
 from isomer.runtime.network import Inputs, NetworkFunction
@@ -115,12 +115,11 @@ class Decoder(_Part):
         outputs = torch.cat(
             [output.weight for output in (decoder.obj_score_token, decoder.iou_token, decoder.mask_tokens)]
         )
-        tokens = torch.cat([outputs.expand(count, 1, -1, -1), sparse], 2)
-        places = self.sam.shared_image_embedding((_list_cells(coarse.shape[2]) + 0.5) / coarse.shape[2])
-        tokens, cells = decoder.transformer(tokens, coarse + dense, places.T.reshape(1, *coarse.shape[1:]), None)
-        visibility, quality, masks = tokens[:, 0, 0], tokens[:, 0, 1], tokens[:, 0, 2:6]
-        pixels = decoder.upscale_conv1(cells.transpose(2, 3).reshape(coarse.shape)) + middle
-        pixels = F.gelu(decoder.upscale_conv2(F.gelu(decoder.upscale_layer_norm(pixels))) + fine)
+        tokens = torch.cat([outputs.expand(count, -1, -1), sparse[:, 0]], 1)
+        tokens, cells = self._exchange(tokens, (coarse + dense).flatten(2).mT, self._embed_places(coarse.shape[2]))
+        visibility, quality, masks = tokens[:, 0], tokens[:, 1], tokens[:, 2:6]
+        pixels = decoder.upscale_conv1(cells.mT.reshape(coarse.shape)) + middle
+        pixels = F.gelu(decoder.upscale_conv2(F.gelu(_normalize_channels(decoder.upscale_layer_norm, pixels))) + fine)
         kernels = torch.stack([layer(masks[:, n]) for n, layer in enumerate(decoder.output_hypernetworks_mlps)], 1)
         return (
             (kernels @ pixels.flatten(2)).view(count, 4, *mask.shape),
@@ -128,6 +127,29 @@ class Decoder(_Part):
             self.sam.object_pointer_proj(masks),
             decoder.pred_obj_score_head(visibility)[:, 0],
         )
+
+    def _embed_places(self, side: int) -> Tensor:
+        """Return the library's embedding of each cell, from the sines and cosines of its column and of its row."""
+        frequencies = 2 * torch.pi * self.sam.shared_image_embedding.positional_embedding
+        x, y = (((2 * torch.arange(side) + 1) / side - 1)[:, None] * values for values in frequencies)
+        ahead, cos, sin = torch.cat([x.cos(), -x.sin()], 1), y.cos().repeat(1, 2), y.sin().repeat(1, 2)
+        return torch.flatten(torch.cat([x.sin(), x.cos()], 1) * cos[:, None] + ahead * sin[:, None], 0, 1)
+
+    def _exchange(self, prompt: Tensor, cells: Tensor, places: Tensor) -> tuple[Tensor, Tensor]:
+        """Return the tokens, [B, T, C], and the cells, [B, N, C], after the library's two-way transformer."""
+        transformer, tokens = self.sam.mask_decoder.transformer, prompt
+        for layer in transformer.layers:
+            placed = (tokens if layer.skip_first_layer_pe else tokens + prompt)[:, None]
+            attended = layer.self_attn(placed, placed, tokens[:, None])[0][:, 0]
+            tokens = layer.layer_norm1(attended if layer.skip_first_layer_pe else tokens + attended)
+            keys = cells + places
+            from_cells = _read_cells(layer.cross_attn_token_to_image, tokens + prompt, keys, cells)
+            tokens = layer.layer_norm2(tokens + from_cells)
+            tokens = layer.layer_norm3(tokens + layer.mlp(tokens))
+            from_tokens = _read_tokens(layer.cross_attn_image_to_token, keys, tokens + prompt, tokens)
+            cells = layer.layer_norm4(cells + from_tokens)
+        tokens = tokens + _read_cells(transformer.final_attn_token_to_image, tokens + prompt, cells + places, cells)
+        return transformer.layer_norm_final_attn(tokens), cells
 
 
 class MemoryEncoder(_Part):
@@ -250,6 +272,42 @@ def _halves(projection: nn.Linear, x: Tensor) -> list[Tensor]:
 def _attend(queries: Tensor, keys: Tensor, values: Tensor) -> Tensor:
     scores = (queries / 16)[None, None] @ keys.T[None, None]  # in four dimensions OpenVINO fuses the three steps
     return (torch.softmax(scores, -1) @ values[None, None])[0, 0]
+
+
+def _read_cells(attention: Sam2VideoAttention, queries: Tensor, keys: Tensor, cells: Tensor) -> Tensor:
+    """Return the attention of a few tokens to many cells. For speed, all weights are applied to the tokens."""
+    heads, channels = attention.num_attention_heads, cells.shape[2]
+    key_weights = attention.k_proj.weight.view(heads, -1, channels)
+    value_weights = attention.v_proj.weight.view(heads, -1, channels)
+    queries = _split_heads(attention.scaling * attention.q_proj(queries), heads) @ key_weights
+    means = torch.softmax(queries.flatten(1, 2) @ keys.mT, 2) @ cells  # the bias of the keys would cancel
+    values = (means.view(queries.shape) @ value_weights.mT).transpose(1, 2).flatten(2)
+    result: Tensor = attention.o_proj(values + attention.v_proj.bias)
+    return result
+
+
+def _read_tokens(attention: Sam2VideoAttention, queries: Tensor, keys: Tensor, tokens: Tensor) -> Tensor:
+    """Return the attention of many cells to a few tokens, with the weights applied as in `_read_cells`."""
+    heads, channels = attention.num_attention_heads, tokens.shape[2]
+    keys = _split_heads(attention.scaling * attention.k_proj(keys), heads)
+    offsets = (keys * attention.q_proj.bias.view(heads, 1, -1)).sum(3, keepdim=True)
+    keys = keys @ attention.q_proj.weight.view(heads, -1, channels)
+    scores = torch.unflatten(keys.flatten(1, 2) @ queries.mT, 1, (heads, -1)) + offsets
+    values = _split_heads(attention.v_proj(tokens), heads) @ attention.o_proj.weight.T.reshape(heads, -1, channels)
+    means = torch.softmax(scores, 2).flatten(1, 2).mT @ values.flatten(1, 2)
+    return torch.add(means, attention.o_proj.bias)
+
+
+def _split_heads(tokens: Tensor, heads: int) -> Tensor:
+    return torch.unflatten(tokens, 2, (heads, -1)).transpose(1, 2)
+
+
+def _normalize_channels(norm: nn.LayerNorm, pixels: Tensor) -> Tensor:
+    """Return a layer norm of [B, C, H, W]. As convolutions, its means leave the order of the values as it is."""
+    mean = torch.full((1, pixels.shape[1], 1, 1), 1 / pixels.shape[1])
+    centered = pixels - F.conv2d(pixels, mean)
+    spread = torch.sqrt(F.conv2d(centered * centered, mean) + norm.eps)
+    return centered / spread * norm.weight[:, None, None] + norm.bias[:, None, None]
 
 
 def load_published(model: str) -> Sam2VideoModel:
