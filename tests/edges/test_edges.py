@@ -288,6 +288,13 @@ def test_a_straight_outline_gets_no_more_tiles_than_its_length_needs() -> None:
     assert list(place_tiles(outline, windows[1:])) == windows[:1]
 
 
+@pytest.mark.parametrize("shift", [0, 13, 30])
+def test_a_slanted_outline_gets_as_few_tiles_wherever_it_lies(shift) -> None:
+    outline, steps = np.zeros((400, 400), bool), np.arange(6 * 48)
+    outline[10 + steps, 10 + shift + steps] = True
+    assert len(list(place_tiles(outline))) == 6
+
+
 def test_the_measures_of_alpha_have_their_closed_form() -> None:
     truth = np.zeros((120, 120), np.uint8)
     truth[:, 60:] = 255

@@ -9,7 +9,6 @@ from numpy.typing import NDArray
 
 from isomer.masks import Mask, Window, locate_window
 from isomer.media.images.decoded import Image
-from isomer.media.images.tiles import max_pool
 from isomer.media.images.yuv import LUMA
 from isomer.runtime.network import NetworkFunction
 from isomer.runtime.networks.edges import INPUT_CHANNELS, SLOPE_UNIT, TILE, TILE_WEIGHTS
@@ -18,7 +17,7 @@ MARGIN = 8
 """Cells between the outline and the border of its tile, at least."""
 
 _CORE = TILE - 2 * MARGIN  # side of the part of a tile that covers an outline
-_BATCH_SIZES = 8, 2  # tiles per network call; each size is compiled on its own
+_BATCH_SIZES = 8, 3, 1  # tiles per network call; each size is compiled on its own
 # Levels by which any 8 x 8 cells of a tile at rest may change on average: of RGB, and of the map, whose outline has
 # full contrast.
 _MAX_CHANGE = np.array([8, 8, 8, 32], np.uint8)
@@ -51,21 +50,30 @@ class Tile(NamedTuple):
 def place_tiles(outline: Mask, covered: Sequence[Window] = ()) -> Iterator[Window]:
     """Yield tiles that cover an outline, besides those that exist. The outline keeps `MARGIN` from the borders.
 
-    Each is centered on its part of the outline, to show both sides.
+    From the top down, each takes as much of it as it can, and is centered on that part, to show both sides.
     """
     height, width = outline.shape
     remaining = outline.astype(np.uint8)
     for window in covered:
         _erase_core(remaining, window)
-    corners = MARGIN + _CORE * np.argwhere(max_pool(remaining[MARGIN:, MARGIN:], _CORE))
-    for top, left in corners.tolist():
-        x, y, columns, rows = cv2.boundingRect(remaining[top : top + _CORE, left : left + _CORE])
-        if columns:  # an earlier tile may have covered it
-            y = min(max(top + y + (rows - TILE) // 2, 0), height - TILE)
+    for top in np.flatnonzero(remaining.any(1)).tolist():
+        band = remaining[top : top + _CORE]
+        while band[0, first := int(band[0].argmax())]:
+            left = _choose_left(band, first)
+            x, _, columns, rows = cv2.boundingRect(band[:, left : left + _CORE])
+            y = min(max(top + (rows - TILE) // 2, 0), height - TILE)
             x = min(max(left + x + (columns - TILE) // 2, 0), width - TILE)
             window = slice(y, y + TILE), slice(x, x + TILE)
+            band[:, left : left + _CORE] = 0  # also where the tile cannot reach, at a border
             _erase_core(remaining, window)
             yield window
+
+
+def _choose_left(band: Image, column: int) -> int:
+    """Return the first column of the core that has most of an outline in a band of rows, and has a given column."""
+    start = max(column - _CORE + 1, 0)
+    counts = band[:, start : column + _CORE].sum(0)
+    return start + int(np.convolve(counts, np.ones(_CORE), "valid").argmax())
 
 
 def _erase_core(outline: Image, window: Window) -> None:
@@ -80,13 +88,11 @@ def run_network(network: NetworkFunction, **inputs: Image) -> NDArray[np.float32
     outputs = np.empty((len(inputs["tiles"]), 2, TILE, TILE), np.float32)
     start = 0
     while waiting := len(outputs) - start:
-        size = next(size for size in _BATCH_SIZES if size <= waiting + 1)
-        count = min(size, waiting)
+        size = next(size for size in _BATCH_SIZES if size <= waiting)
         batch = {name: np.zeros((size, TILE, TILE, channels), np.uint8) for name, channels in INPUT_CHANNELS.items()}
-        for name, values in inputs.items():
-            batch[name][:count] = values[start : start + count]
-        outputs[start : start + count] = network({**batch})[0][:count]
-        start += count
+        batch |= {name: values[start : start + size] for name, values in inputs.items()}
+        outputs[start : start + size] = network({**batch})[0]
+        start += size
     return outputs
 
 
