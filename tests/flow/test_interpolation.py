@@ -14,7 +14,7 @@ from isomer.datasets.synthetic.clip import SceneSource
 from isomer.flow import DISFlow, select_key_frames
 from isomer.flow.correspondence import Correspondence, IntermediateFrame, KeyFrameMatcher
 from isomer.flow.interpolation import Interpolator, interpolate_frame
-from isomer.flow.warp import warp_backward, warp_flow
+from isomer.flow.warp import locate_sources, look_up, warp_backward, warp_flow
 from isomer.media import Frame
 from isomer.metrics import RegionSimilarity
 from isomer.pipeline import Segmenter
@@ -204,3 +204,11 @@ def test_interpolated_masks_score_as_well_as_predicted_ones() -> None:
         means.append(similarity.result().mean)
     assert means[1] > 0.7
     assert means[1] > means[0] - 0.02
+
+
+@pytest.mark.parametrize("flow_shape", [(12, 20), SHAPE, (48, 120)])
+def test_a_window_of_a_map_is_carried_by_a_flow_of_any_size(flow_shape) -> None:
+    values = np.random.default_rng(0).random(SHAPE, np.float32)
+    flow = np.full((*flow_shape, 2), np.multiply((3, -2), flow_shape[::-1]) / SHAPE[::-1], np.float32)
+    carried = look_up(values, locate_sources(flow, SHAPE, np.s_[6:18, 10:30]))
+    np.testing.assert_allclose(carried, values[4:16, 13:33], atol=1e-4)

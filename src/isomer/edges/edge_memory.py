@@ -14,7 +14,7 @@ from numpy.typing import NDArray
 from isomer import opencv
 from isomer.edges.tiles import Tile
 from isomer.flow import DISFlow, Flow
-from isomer.flow.warp import look_up, pixel_grid
+from isomer.flow.warp import look_up
 from isomer.masks import Window, join_windows, locate_window
 from isomer.media.images.decoded import Image
 from isomer.runtime.networks.edges import TILE, compute_trust
@@ -68,8 +68,9 @@ class EdgeMemory:
         last_gray, last_levels = _to_gray(last_inputs), _to_levels(last_alpha)
         box = join_windows(windows)
         flow = estimate_flow(_to_gray(inputs[box]), np.ascontiguousarray(last_gray[box]))
-        pixels = pixel_grid(*inputs.shape[:2])
-        sources = np.concatenate([pixels[window] + flow[locate_window(window, box)] for window in windows])
+        corners = ((columns.start, rows.start - TILE * index) for index, (rows, columns) in enumerate(windows))
+        parts = (flow[locate_window(window, box)] for window in windows)
+        sources = np.concatenate([opencv.add(part, (x, y, 0, 0)) for part, (x, y) in zip(parts, corners, strict=True)])
 
         # Four planes are warped faster than three.
         planes = opencv.merge([last_gray, opencv.extract_channel(last_inputs, 3), last_levels, last_levels])

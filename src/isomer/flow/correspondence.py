@@ -56,6 +56,7 @@ class IntermediateFrame(NamedTuple):
         position: Position in time between the key frames, in (0, 1).
         to_before: Correspondence to the key frame before.
         to_after: Correspondence to the key frame after.
+        flows: The flows of both at the size at which they were computed, which is all that carrying a map needs.
         key_images: Images of both key frames, if they are at hand.
     """
 
@@ -63,7 +64,12 @@ class IntermediateFrame(NamedTuple):
     position: float
     to_before: Correspondence
     to_after: Correspondence
+    flows: Sequence[Flow] = ()
     key_images: Sequence[DecodedImage] = ()
+
+    def list_flows(self) -> Sequence[Flow]:
+        """Return the flow to the key frame before and to the one after, in any size."""
+        return self.flows or (self.to_before.flow, self.to_after.flow)
 
     def measure_reliability(self) -> NDArray[np.float32]:
         """Return the confidence of the flow to the better key frame, averaged over a few pixels."""
@@ -92,8 +98,8 @@ class IntermediateFrames:
         if not 0 <= index < len(self):
             raise IndexError(index)
         if (item := self._last.get(index)) is None:  # another thread may read another frame meanwhile
-            to_before, to_after = self._link(index + 1)
-            item = IntermediateFrame(self._frames[index], (index + 1) / (len(self) + 1), to_before, to_after)
+            (to_before, to_after), flows = self._link(index + 1)
+            item = IntermediateFrame(self._frames[index], (index + 1) / (len(self) + 1), to_before, to_after, flows)
             self._last = {index: item}
         return item
 
@@ -103,14 +109,15 @@ class IntermediateFrames:
         del self._frames[index]
         return item
 
-    def _link(self, number: int) -> Sequence[Correspondence]:
-        if number in self._links:
-            return list(map(_enlarge, self._links[number]))
+    def _link(self, number: int) -> tuple[list[Correspondence], list[Flow]]:
+        """Return the correspondences of a frame to both key frames, and their reduced flows."""
+        if links := self._links.get(number):
+            return list(map(_enlarge, links)), [link.flow for link in links]
         start, stop = max(n for n in self._links if n < number), min(n for n in self._links if n > number)
         weight, pairs = (number - start) / (stop - start), zip(self._links[start], self._links[stop], strict=True)
-        flows = (opencv.add_weighted(a.flow, 1 - weight, b.flow, weight, 0) for a, b in pairs)
+        flows = [opencv.add_weighted(a.flow, 1 - weight, b.flow, weight, 0) for a, b in pairs]
         ends = zip(flows, (self._grays[0], self._grays[-1]), strict=True)
-        return [_add_confidence(_resize_flow(flow, end.shape), self._grays[number], end) for flow, end in ends]
+        return [_add_confidence(_resize_flow(flow, end.shape), self._grays[number], end) for flow, end in ends], flows
 
 
 class KeyFrameInterval(NamedTuple):

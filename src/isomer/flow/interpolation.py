@@ -12,10 +12,10 @@ from numpy.typing import NDArray
 
 from isomer import opencv
 from isomer.flow.correspondence import IntermediateFrame
-from isomer.flow.warp import locate_sources, look_up, resize_part
+from isomer.flow.warp import locate_sources, look_up, resize_map, resize_part
 from isomer.masks import WHOLE, Mask, Probability, Window, find_window
 
-_MIN_CONFIDENCE = np.float32(1e-3)
+_MIN_CONFIDENCE = 1e-3
 """Confidence where there is none: then the nearer key frame decides."""
 _RELIABLE = 0.5  # confidence above which the flow has found the same thing in a key frame
 _COARSE = 4  # side in pixels of the cells in which the way of an object is found
@@ -43,9 +43,9 @@ def find_way(between: IntermediateFrame, before: Mask, after: Mask) -> Window:
     That is around both masks, and wherever the flow leads into one: a shaking camera leaves the straight way.
     """
     way, sampled = before | after, np.s_[::_SAMPLE_STEP, ::_SAMPLE_STEP]
-    for mask, link in (before, between.to_before), (after, between.to_after):
+    for mask, flow in zip((before, after), between.list_flows(), strict=True):
         small = np.ascontiguousarray(mask[sampled]).view(np.uint8)
-        way[sampled] |= look_up(small, locate_sources(link.flow, small.shape)) > 0
+        way[sampled] |= look_up(small, locate_sources(flow, small.shape)) > 0
     return find_window(way, 2 * _SAMPLE_STEP)
 
 
@@ -60,11 +60,14 @@ class Interpolator:
 
     def __init__(self, between: IntermediateFrame, shape: tuple[int, ...], window: Window = WHOLE) -> None:
         self.between, self.window, self._shape = between, window, shape
-        position, links = between.position, (between.to_before, between.to_after)
-        self._sources = [locate_sources(link.flow, shape, window) for link in links]
-        weight_before = np.float32(1 - position) * (links[0].confidence + _MIN_CONFIDENCE)
-        weight_after = np.float32(position) * (links[1].confidence + _MIN_CONFIDENCE)
-        self._share = self.crop(weight_after / (weight_before + weight_after))
+        self._sources = [locate_sources(flow, shape, window) for flow in between.list_flows()]
+        before, after = between.to_before.confidence, between.to_after.confidence
+        if shape[0] < len(before):  # the share is computed where that is faster
+            before, after = resize_map(before, *shape), resize_map(after, *shape)
+        position = between.position
+        weight_after = opencv.add_weighted(after, position, after, 0, position * _MIN_CONFIDENCE)
+        total = opencv.add_weighted(before, 1 - position, after, position, _MIN_CONFIDENCE)
+        self._share = self.crop(np.divide(weight_after, total, out=total))
 
     def crop(self, values: NDArray[np.float32]) -> NDArray[np.float32]:
         """Return the window of a smooth map of any size."""

@@ -21,29 +21,29 @@ def warp_backward[Image: (NDArray[np.uint8], NDArray[np.float32])](other: Image,
         other: Image or map of the other frame; its border pixels continue outside.
         flow: Flow from this frame to the other one, float32 [h, w, 2], in pixels.
     """
-    return look_up(other, locate_sources(flow, flow.shape[:2]))
+    return look_up(other, flow)
 
 
-def locate_sources(flow: Flow, shape: tuple[int, ...], window: Window = WHOLE) -> NDArray[np.float32]:
-    """Return x and y in the other frame for the pixels in a window of a map of this shape, given a flow of any size."""
-    height, width = shape
-    pixels = pixel_grid(height, width)[window]
-    if flow.shape[:2] == shape:
-        return flow[window] + pixels
-    scale = np.diag(np.divide((width, height), flow.shape[1::-1]))
+def locate_sources(flow: Flow, shape: tuple[int, ...], window: Window = WHOLE) -> Flow:
+    """Return the flow from a window of a map of this shape, as an image of its own, to the map of the other frame.
+
+    The given flow may have any size.
+    """
     part, size = _cut_out(flow, shape, window)
-    sources = resize_map(opencv.transform(part, scale), *size)
-    sources += pixels
-    return sources
+    scale = np.diag(np.divide(shape[::-1], flow.shape[1::-1]))
+    matrix = np.column_stack([scale, [side.start or 0 for side in window[::-1]]])
+    if size[0] < len(part):  # it is scaled where it is smaller
+        return opencv.transform(resize_map(part, *size), matrix)
+    return resize_map(opencv.transform(part, matrix), *size)
 
 
-def look_up[Image: (NDArray[np.uint8], NDArray[np.float32])](other: Image, coordinates: NDArray[np.float32]) -> Image:
+def look_up[Image: (NDArray[np.uint8], NDArray[np.float32])](other: Image, sources: Flow) -> Image:
     """Return the values of an image or map at the result of `locate_sources`; its border pixels continue outside."""
-    if max(*other.shape, *coordinates.shape) > MAX_REMAP_SIDE:
-        column, row = (np.rint(axis).astype(np.int32) for axis in cv2.split(coordinates))
+    if max(*other.shape, *sources.shape) > MAX_REMAP_SIDE:
+        column, row = (np.rint(axis).astype(np.int32) for axis in cv2.split(sources + pixel_grid(*sources.shape[:2])))
         nearest: Image = other[row.clip(0, other.shape[0] - 1), column.clip(0, other.shape[1] - 1)]
         return nearest
-    return opencv.remap(other, coordinates, None, cv2.INTER_LINEAR, borderMode=cv2.BORDER_REPLICATE)
+    return opencv.remap(other, sources, None, cv2.INTER_LINEAR | cv2.WARP_RELATIVE_MAP, borderMode=cv2.BORDER_REPLICATE)
 
 
 def carry_map(other: NDArray[np.float32], flow: Flow) -> NDArray[np.float32]:

@@ -37,7 +37,7 @@ def measure_gap(frames: FrameWindow, start: int, end: int, first: Probability, l
 
 
 def _measure_frame(between: IntermediateFrame, first: Probability, last: Probability) -> float:
-    _, _, to_before, to_after, _ = between
+    to_before, to_after = between.to_before, between.to_after
     one, other = _carry_mask(first, to_before), _carry_mask(last, to_after)
     is_changed = np.minimum(to_before.confidence, to_after.confidence) < 0.5
     gap = (one ^ other) & (cv2.dilate(is_changed.view(np.uint8), _NEAR) > 0)

@@ -50,7 +50,7 @@ class NetworkDetail(Detail):
     ) -> Probability:
         """Return the map of a frame between two with maps, with detail if the flow fails on its outline."""
         rough = interpolator.draw_object(before, after, trusts_flow=previous is None)
-        doubt = 1 - interpolator.crop(interpolator.between.measure_reliability())
+        doubt = interpolator.crop(1 - interpolator.between.measure_reliability())
         if not self._refiner.is_on or cv2.mean(doubt, find_outline(rough >= 0.5))[0] <= _MAX_OUTLINE_DOUBT:
             return interpolator.paste(rough)
 

@@ -9,6 +9,7 @@ import cv2
 import numpy as np
 from numpy.typing import NDArray
 
+from isomer import opencv
 from isomer.masks import Probability, to_probability
 from isomer.weights import NETWORKS
 
@@ -57,8 +58,12 @@ def forget_far_hair(hair: cv2.typing.MatLike, objects: cv2.typing.MatLike) -> Pr
 def widen_map(probability: Probability, hair: Probability | None) -> Probability:
     """Return a finished map for the edge network. The outlines of the other networks run inside hair, fur and blur."""
     hair = np.full((1, 1), UNKNOWN_HAIR / 255, np.float32) if hair is None else hair
-    raised = probability * cv2.resize(np.exp(_OFFSET + _HAIR_OFFSET * hair), probability.shape[::-1])
-    return np.asarray(raised / (raised + 1 - probability), np.float32)
+    raised = opencv.resize(np.exp(_OFFSET + _HAIR_OFFSET * hair), probability.shape[::-1])
+    raised *= probability
+    total = raised + 1
+    total -= probability
+    raised /= total
+    return raised
 
 
 @cache
