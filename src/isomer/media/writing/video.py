@@ -86,8 +86,8 @@ _H264 = Encoding(
     # x264's macroblock tree gives other bytes from run to run on a busy machine with AVX-512.
     {"preset": "superfast", "crf": "21", "x264-params": "mbtree=0"},
     (".mp4", ".mov", ".mkv"),
-    # Trying out B-frames and weights takes a fifth of the time, and such frames get no smaller or better by it.
-    hd_options={"b_strategy": "0", "weightp": "0"},
+    # Trying out B-frames, key frames and weights takes a quarter of the time, and such frames gain little by it.
+    hd_options={"b_strategy": "0", "sc_threshold": "0", "weightp": "0"},
     large_options={"bf": "0"},  # frames that wait for later ones take 220 MB at 4K
 )
 _VP9 = Encoding(
