@@ -1,5 +1,7 @@
 """The passes, with SAM 2 itself. The votes are the true masks, with the mistakes that a test names."""
 
+from unittest.mock import create_autospec
+
 import cv2
 import numpy as np
 import pytest
@@ -10,7 +12,7 @@ from isomer.flow.shot import Shot
 from isomer.masks import iou
 from isomer.media import Frame
 from isomer.runtime import Runtime
-from isomer.runtime.networks.sam2 import load_sam2
+from isomer.runtime.networks.sam2 import Sam2, load_sam2
 from isomer.tracking.anchors import list_anchors
 from isomer.tracking.close_up import WHOLE_FRAME
 from isomer.tracking.disputes import drop_scraps
@@ -133,3 +135,16 @@ def test_the_rim_that_all_votes_share_is_not_copied():
     votes = np.array([cv2.dilate(mask, np.ones((9, 9))) for mask in labels]) > 0
     assert find_worst_overlap(dict(enumerate(votes)), labels > 0) < 0.87
     assert find_worst_overlap(track(images, votes), labels > 0) > 0.92
+
+
+@pytest.mark.heavy
+def test_a_long_calm_shot_is_drawn_once_without_the_mistakes_of_its_votes(monkeypatch):
+    images, labels = render(MovingBox(RED, (90, 110), lambda index: (30 + index // 50, 40)), length=101)
+    votes = np.array([cv2.dilate(mask, np.ones((9, 9))) for mask in labels]) > 0
+    votes[43, 10:24, 200:214] = True  # an anchor
+    attend = create_autospec(Sam2.attend, side_effect=Sam2.attend)
+    monkeypatch.setattr(Sam2, "attend", attend)
+    masks = track(images, votes)
+    assert find_worst_overlap(masks, labels > 0) > 0.92
+    assert not masks[43][10:24, 200:214].any()
+    assert attend.call_count == len(masks)

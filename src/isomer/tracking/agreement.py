@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 from dataclasses import replace
 from functools import partial
+from itertools import combinations
 
 import numpy as np
 
@@ -34,16 +35,19 @@ def agree(
         return [_rate(mask, vote, rules) for mask, vote in zip(apply_verdicts(drawn, verdicts), votes, strict=True)]
 
     votes = [drop_scraps(finder, vote, rules) for vote in votes]
-    drawn = draw_from_others(finder, votes, known, rules, run)
+    outline = partial(_outline_again, finder, rules)
+
+    # Votes that hardly differ have nothing to mend in each other, so one round is enough.
+    are_alike = _are_alike(votes, rules)
+    drawn = draw_from_others(finder, run(outline, votes) if are_alike else votes, known, rules, run)
 
     # SAM 2 copies a mistake that neighboring votes share. So what comes and goes is judged once, for all anchors.
     verdicts = judge_disputes(finder, votes, drawn, known, rules, run)
     agreed = conclude(drawn)
 
     # Its own masks are better references than the votes, above all where both agree.
-    for _ in range(min(rules.rounds, len(votes)) - 1):
-        outlined = run(partial(_outline_again, finder, rules), agreed)
-        agreed = conclude(draw_from_others(finder, outlined, known, rules, run))
+    for _ in range(0 if are_alike else min(rules.rounds, len(votes)) - 1):
+        agreed = conclude(draw_from_others(finder, run(outline, agreed), known, rules, run))
     return agreed
 
 
@@ -70,6 +74,12 @@ def sharpen(
     drawn = draw_from_others(finder, agreed, known, rules, run)
     pairs = zip(drawn, agreed, strict=True)
     return [replace(new, trust=old.trust) if iou(new.mask, old.mask) > RULES.same_mask else old for new, old in pairs]
+
+
+def _are_alike(votes: Sequence[Reference], rules: Rules) -> bool:
+    """Whether all votes show the same mask. That says little about them in a short shot, whose frames are alike."""
+    is_long = bool(votes) and votes[-1].position - votes[0].position >= rules.calm_frames
+    return is_long and all(iou(one.mask, other.mask) > RULES.same_mask for one, other in combinations(votes, 2))
 
 
 def _outline_again(finder: Finder, rules: Rules, anchor: Reference) -> Reference:

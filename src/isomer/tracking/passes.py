@@ -126,7 +126,7 @@ class ShotTracker:
             vote = run_network()
             mask = read_vote(position, vote.probability, self.finder.shape, self.rules)
             if mask.is_visible:  # SAM 2 needs it next, and can read it while the main network has another anchor
-                self.finder.recall(mask)
+                self.finder.read_close_up(position, mask.window)
             return vote, mask
 
         anchors = ((n, self.prepare_vote(n) if self.search.has_votes else lambda: nothing) for n in positions)

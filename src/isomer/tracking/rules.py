@@ -29,6 +29,8 @@ class Rules:
     # Agreement
     # rounds in which the anchors are drawn from each other
     rounds: int = 2
+    # frames over which all votes have to show the same mask, so that one round is enough
+    calm_frames: int = 100
     # references from which SAM 2 draws a frame; the time of its attention grows with their number
     references: int = 4
     # regions of an anchor that are outlined again between the rounds, the largest first
@@ -101,5 +103,5 @@ def choose_rules(preset: QualityPreset, is_for_hiding: bool = False) -> Rules:
         many_votes = replace(dense, max_spacing=min(spacing, 12), spare_anchors=0)
         return replace(many_votes, max_parts=24, max_bystanders=24, keeps_doubtful=True)
     if preset.is_fine:
-        return replace(dense, drawing_side=side + SIDE_STEP, max_gap=0.5)
+        return replace(dense, drawing_side=side + SIDE_STEP, max_distance=min(distance, 16), max_gap=0.5)
     return rules
