@@ -60,3 +60,16 @@ def test_removing_a_person_takes_their_added_hand():
     session.add(CLICK)
     session.add(Correction(0, remove=(ON_PERSON,)))
     assert list_things(session) == [OTHER]
+
+
+@pytest.mark.parametrize(("for_cover", "things"), [(False, [PERSON, HAND]), (True, [PERSON])])
+@pytest.mark.parametrize("other_id", [OTHER, PERSON], ids=["own ID", "shared ID"])
+def test_selecting_somebody_takes_a_hand_that_only_the_second_tracking_misses(other_id, for_cover, things):
+    """For a cover it does not, because the hand may be a stranger's."""
+    hand = MovingBox((220, 210, 10), (22, 24), lambda n: (14 + n, 60))
+    images = [frame.image for frame, _ in render_boxes([*BOXES[:2], hand, BOXES[3]], COUNT)]
+    labels = [np.uint8([0, PERSON, other_id, PERSON, PERSON])[truth] for truth in TRUTH]
+    session = Session(images, store_labels(labels), detail=0)
+    assert (
+        list_things(session, session.add(Correction(0, add=(ON_PERSON,), select=True, for_cover=for_cover))) == things
+    )

@@ -12,7 +12,7 @@ from isomer.corrections.layers import SAME_OBJECT, Layers
 from isomer.corrections.marks import spare_marks
 from isomer.corrections.painted_objects import assign_painted, list_covered
 from isomer.corrections.painting import is_painted, read_painted
-from isomer.corrections.parts import RIM, grow, split_flaws
+from isomer.corrections.parts import MAX_GAP, RIM, grow, split_flaws
 from isomer.corrections.target import Change, Target
 from isomer.corrections.workspace import Workspace
 from isomer.errors import InputError
@@ -30,7 +30,6 @@ _MIN_WHOLE = 0.01  # area of a removed thing that is tracked as a whole object, 
 _NEGLIGIBLE = 0.05  # area of the flaws that a mask mends, as a fraction of the objects that it leaves out
 _MIN_FLAW = 0.25  # area of a painted flaw that is followed, as a fraction of the largest one of its mask
 _MAX_FLAWS = 4  # of a mask, that are followed
-_MAX_GAP = 0.5  # between an object and a part of it, as a fraction of the root of the object's area
 _CENSUS = 48  # stored maps of a shot that stand for all, so that a long one takes no longer to judge
 
 
@@ -165,7 +164,7 @@ class _CorrectionReader:
         gap = float(distance_to(layers.main_mask)[part].min())
         nearest = layers.find_owner(grow(part, gap + RIM) & layers.main_mask)
         area = np.count_nonzero(layers.mask_of(nearest))
-        is_part = gap <= _MAX_GAP * math.sqrt(area) and np.count_nonzero(part) < RULES.min_share * area
+        is_part = gap <= MAX_GAP * math.sqrt(area) and np.count_nonzero(part) < RULES.min_share * area
         return nearest if is_part else 0
 
     def _select(self, layers: Layers, whole: Mask, cell: tuple[int, int]) -> Target | None:

@@ -1,10 +1,12 @@
 """Turn the pixels that a correction changes in a frame into a patch, with the soft outlines of the automatic maps."""
 
+import math
+
 import cv2
 import numpy as np
 
 from isomer.corrections.layers import FAINT, Layers
-from isomer.corrections.parts import RIM, SCRAP, find_scraps, grow
+from isomer.corrections.parts import MAX_GAP, RIM, SCRAP, find_scraps, grow
 from isomer.corrections.target import Change, Target
 from isomer.flow.warp import resize_map
 from isomer.masks import Mask, Probability, label_mask, probability_to_uint8, touched_regions
@@ -75,7 +77,7 @@ def draw_object(
         removed = _cover_removed(layers, lost, tracked)
         return create_patch(layers, probability, np.minimum(removed, 1 - probability), target.object_id)
     claimed = claim_pixels(layers.mask & ~spared, tracked)
-    claimed |= _find_added_parts(layers, claimed)
+    claimed |= _find_loose_parts(layers, claimed)
     if target.change is Change.REMOVE:
         return create_patch(layers, removed=_cover_removed(layers, claimed))
     # A selected bystander becomes a main object.
@@ -130,20 +132,23 @@ def _find_seam(layers: Layers, added: Mask) -> Mask:
     return seam | touched_regions(unsure, seam)
 
 
-def _find_added_parts(layers: Layers, claimed: Mask) -> Mask:
-    """Return the parts that corrections have added to a tracked object, which the tracker is likely to miss too."""
+def _find_loose_parts(layers: Layers, claimed: Mask) -> Mask:
+    """Return the parts of an object that the tracker has missed: added ones, and scraps such as a separate hand."""
     if not claimed.any():
         return claimed
-    rest = layers.mask_of(layers.find_owner(claimed)) & ~claimed
-    count, regions = label_mask(rest & layers.added)
+    rest, area = layers.mask_of(layers.find_owner(claimed)) & ~claimed, np.count_nonzero(claimed)
+    loose = rest & layers.added
+    if not layers.is_for_cover:  # there a scrap may be a stranger, who must not be shown with the object
+        loose |= find_scraps(rest, grow(claimed, MAX_GAP * math.sqrt(area)), SCRAP * area)
+    count, regions = label_mask(loose)
     parts = np.zeros_like(claimed)
     if count == 1:
         return parts
-    others = subtract(rest & ~layers.added, claimed)  # that share its ID
+    others = subtract(rest & ~loose, claimed)  # that share its ID
     distance = distance_to(claimed)
     for region in (regions == number for number in range(1, count)):
         is_nearest = not (others & grow(region, distance[region].min())).any()
-        if is_nearest and np.count_nonzero(region) < RULES.min_share * np.count_nonzero(claimed):
+        if is_nearest and np.count_nonzero(region) < RULES.min_share * area:
             parts |= region
     return parts
 

@@ -4,6 +4,7 @@ from functools import cached_property
 
 import numpy as np
 
+from isomer.corrections.cover_results import CoverResults
 from isomer.corrections.parts import RIM, grow
 from isomer.flow.warp import resize_map
 from isomer.masks import Mask, Probability, probability_from_uint8
@@ -40,6 +41,11 @@ class Layers:
         self.stored_shape, self.shape = values.shape, shape or values.shape
         self.probability: Probability = resize_map(probability_from_uint8(values), *self.shape)
         self.mask: Mask = self.probability >= results.threshold
+
+    @property
+    def is_for_cover(self) -> bool:
+        """Whether these are the maps of an output that hides."""
+        return isinstance(self._results, CoverResults)
 
     @cached_property
     def main_mask(self) -> Mask:

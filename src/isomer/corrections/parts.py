@@ -12,6 +12,8 @@ RIM = 2
 """Width in pixels by which two outlines of the same thing differ. What is thinner than two of these joins nothing."""
 SCRAP = 0.1
 """Area below which what is left beside a thing belongs to it, as a fraction of the thing's."""
+MAX_GAP = 0.5
+"""Distance between an object and a part of it, as a fraction of the root of the object's area."""
 
 _SLENDER = 2.5  # length of a thin region, as a multiple of its width
 _SAME_FLAW = 0.02  # half the distance up to which two regions are one flaw, as a fraction of the frame's diagonal
