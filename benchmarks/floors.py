@@ -162,7 +162,7 @@ def score_steady(folder: Path, options: list[str], outputs: Path) -> dict[str, f
     """Return the number of videos of `large` and `fresh` that `steady.py` finds unsteady, without the later run."""
     videos = sorted([*folder.glob("*.mp4"), *folder.with_name("fresh").glob("*.mp4")])
     segmenter = Segmenter()
-    overlaps = [steady.measure(video, segmenter, folder=outputs) for video in videos]
+    overlaps = [steady.measure(video, segmenter, folder=outputs, with_later=False) for video in videos]
     return {"unsteady": steady.count_unsteady(overlaps, with_later=False)}
 
 

@@ -10,6 +10,7 @@ The script uses only the public interface, so it measures any installed version.
 """
 
 import argparse
+import math
 import sys
 from collections.abc import Iterator, Sequence
 from itertools import islice
@@ -45,8 +46,10 @@ def measure_overlap(masks: Masks, others: Masks) -> float:
     return 100 * fmean(np.where(united > 0, common / united.clip(1), 1))
 
 
-def measure(video: Path, segmenter: isomer.Segmenter, count: int = FRAMES, folder: Path | None = None) -> Overlaps:
-    """Run the first frames of a video four times; a folder keeps the masks, and those in it are used again."""
+def measure(
+    video: Path, segmenter: isomer.Segmenter, count: int = FRAMES, folder: Path | None = None, with_later: bool = True
+) -> Overlaps:
+    """Run the first frames of a video three or four times; a folder keeps the masks, and those in it serve again."""
     frames = isomer.open_frames(video / "frames" if video.is_dir() else video)
     images = [frame.image for frame in islice(frames, count)]
     if len(images) <= _LATER:
@@ -65,10 +68,8 @@ def measure(video: Path, segmenter: isomer.Segmenter, count: int = FRAMES, folde
     plain = run("plain", images)
     mirrored = run("mirrored", [image[:, ::-1] for image in images])[:, :, ::-1]
     backward = run("backward", images[::-1])[::-1]
-    later = run("later", images[_LATER:])
-    return Overlaps(
-        measure_overlap(plain, mirrored), measure_overlap(plain, backward), measure_overlap(plain[_LATER:], later)
-    )
+    later = measure_overlap(plain[_LATER:], run("later", images[_LATER:])) if with_later else math.nan
+    return Overlaps(measure_overlap(plain, mirrored), measure_overlap(plain, backward), later)
 
 
 def count_unsteady(overlaps: Sequence[Overlaps], *, with_later: bool) -> int:
