@@ -1,11 +1,13 @@
 """Score the anchors on which the tracker agrees. The networks' answers are stored, so a replay is quick.
 
-    python benchmarks/replay.py SET ... --store FOLDER [--videos NAME ...] [--rule NAME=VALUE ...] [--sheet sheet.jpg]
+    python benchmarks/replay.py SET ... --store FOLDER [--videos NAME ...] [--rule NAME=VALUE ...] [--fill]
+        [--sheet sheet.jpg]
 
 A set has `NAME.mp4` with true masks in `NAME`, as `whole` does, or `NAME/frames` with `NAME/masks`, as `davis-train`
 does. A video without true masks is only drawn on the sheet. Where few frames have a true mask, the nearest anchors are
 moved to them. The measures are those of `whole.py`, but of SAM 2's masks, without filling and edges. So they compare
-rules with each other, and not with an output of Isomer.
+rules with each other, and not with an output of Isomer. `--fill` scores the maps of all frames instead, for the rules
+of key frames; the flow and the detail network then run each time.
 
 The store has the votes, and each answer of SAM 2 by its input: about 100 MB for a video. A rule takes time only where
 it changes an input. Take a new store after a change of the weights or of the votes.
@@ -26,9 +28,10 @@ from numpy.typing import NDArray
 
 from isomer.flow.shot import Shot
 from isomer.flow.warp import resize_map
-from isomer.masks import Logits, Probability
+from isomer.masks import Logits, Probability, probability_from_uint8, to_logits
 from isomer.media import Frame, open_frames
 from isomer.media.images.files import read_gray
+from isomer.objects.filling.frame_detail import NetworkDetail
 from isomer.options import SegmenterOptions
 from isomer.pipeline.frames.shot_list import split_into_spans
 from isomer.pipeline.maps.main_maps import prepare_vote
@@ -39,11 +42,13 @@ from isomer.storage.inputs import fingerprint_frames
 from isomer.system.files import atomic_path
 from isomer.tracking.agreement import agree, sharpen
 from isomer.tracking.anchors import spread_anchors
+from isomer.tracking.drawing import IntervalDrawer
 from isomer.tracking.held_things import find_held_things
+from isomer.tracking.passes import ShotTracker
 from isomer.tracking.references import Finder
 from isomer.tracking.rules import Rules
 from isomer.tracking.tracks import run_in_turn
-from isomer.tracking.votes import read_vote
+from isomer.tracking.votes import Vote, read_vote
 
 type Arrays = list[NDArray[Any]]
 
@@ -105,11 +110,11 @@ def place_anchors(positions: range, labelled: Sequence[int], rules: Rules) -> li
 
 
 class Replay:
-    """Runs the agreement of the tracker, with the answers in a store."""
+    """Runs the agreement of the tracker, or all of it with `fills`, with the answers in a store."""
 
-    def __init__(self, store: Path, rules: Rules) -> None:
+    def __init__(self, store: Path, rules: Rules, fills: bool = False) -> None:
         store.mkdir(parents=True, exist_ok=True)
-        self._store, self._rules = store, rules
+        self._store, self._rules, self._fills = store, rules, fills
         self._networks, self._sam = StreamNetworks(SegmenterOptions()), StoredSam(store)
 
     def __call__(self, video: Video) -> Iterator[tuple[Frame, Logits]]:
@@ -128,6 +133,9 @@ class Replay:
             [values] = recall(file, lambda: [prepare_vote(self._networks, False, frames, position)().probability])
             return values
 
+        if self._fills:
+            yield from zip(shot, self._fill(finder, vote, len(shot)), strict=True)
+            return
         labelled = [position for position, frame in enumerate(shot) if frame.index in video.truths]
         positions = place_anchors(range(len(shot)), labelled, rules)
         votes = [read_vote(position, vote(position), finder.shape, rules) for position in positions]
@@ -137,6 +145,13 @@ class Replay:
         things = find_held_things(finder, votes, anchors, rules, run_in_turn) or anchors
         for anchor, thing in zip(anchors, things, strict=True):
             yield shot[anchor.position], np.maximum(anchor.logits, thing.logits)
+
+    def _fill(self, finder: Finder, vote: Callable[[int], Probability], length: int) -> Iterator[Logits]:
+        tracker = ShotTracker(finder, finder, lambda position: lambda: Vote(vote(position), np.asarray), self._rules)
+        drawer = IntervalDrawer(finder, NetworkDetail(self._networks.detail, key_weight=0), self._rules)
+        for interval in tracker.track(range(length)):
+            frames = Shot(finder.frames.frame, range(length), cached_frames=2 * self._rules.max_spacing)
+            yield from (to_logits(probability_from_uint8(maps.values)) for maps in drawer.draw(interval, frames))
 
 
 def score(video: Video, anchors: Sequence[tuple[Frame, Logits]]) -> tuple[float, float]:
@@ -149,6 +164,13 @@ def score(video: Video, anchors: Sequence[tuple[Frame, Logits]]) -> tuple[float,
             overlaps.append(j)
             flaws.append(error.is_flaw)
     return 100 * fmean(overlaps), 100 * fmean(flaws)
+
+
+def measure_pops(frames: Sequence[tuple[Frame, Logits]]) -> float:
+    """Return *pops* of all frames of a video, in percent."""
+    images = [cv2.cvtColor(frame.image, cv2.COLOR_RGB2BGR) for frame, _ in frames]
+    masks = [resize_map(logits, *images[0].shape[:2]) > 0 for _, logits in frames]
+    return 100 * len(list(whole.find_pops(images, masks))) / max(len(masks) - 1, 1)
 
 
 def draw_row(video: Video, anchors: Sequence[tuple[Frame, Logits]]) -> whole.Image:
@@ -174,6 +196,10 @@ def parse_rule(text: str) -> tuple[str, float]:
     return name, types[name](value)
 
 
+def _print_row(name: str, scores: Sequence[float]) -> None:
+    print("|", " | ".join([name, *(f"{value:.1f}" for value in scores)]), "|", flush=True)
+
+
 def main(argv: Sequence[str] | None = None) -> None:
     """Print a row for each video with true masks, and the means of each set."""
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
@@ -181,11 +207,13 @@ def main(argv: Sequence[str] | None = None) -> None:
     parser.add_argument("--store", type=Path, required=True, metavar="FOLDER", help="where the answers are kept")
     parser.add_argument("--videos", nargs="+", metavar="NAME", help="replay only these")
     parser.add_argument("--rule", type=parse_rule, action="append", default=[], metavar="NAME=VALUE", help="change it")
+    parser.add_argument("--fill", action="store_true", help="score all frames, and their pops")
     parser.add_argument("--sheet", type=Path, metavar="FILE", help="draw some anchors of each video")
     arguments = parser.parse_args(argv)
 
-    replay, rows = Replay(arguments.store, replace(Rules(), **dict(arguments.rule))), []
-    print("| video | J | flawed |\n| --- | --- | --- |")
+    replay, rows = Replay(arguments.store, replace(Rules(), **dict(arguments.rule)), arguments.fill), []
+    columns = ["video", "J", "flawed", *["pops"] * arguments.fill]
+    print("|", " | ".join(columns), "|\n|" + " --- |" * len(columns))
     for folder in arguments.sets:
         scores = []
         for video in find_videos(folder):
@@ -195,10 +223,10 @@ def main(argv: Sequence[str] | None = None) -> None:
             if arguments.sheet:
                 rows.append(draw_row(video, anchors))
             if video.truths:
-                scores.append(score(video, anchors))
-                print("| {} | {:.1f} | {:.0f} |".format(video.name, *scores[-1]), flush=True)
+                scores.append([*score(video, anchors), *([measure_pops(anchors)] if arguments.fill else [])])
+                _print_row(video.name, scores[-1])
         if scores:
-            print("| **{}** | {:.2f} | {:.1f} |".format(folder.name, *np.mean(scores, 0)), flush=True)
+            _print_row(f"**{folder.name}**", np.mean(scores, 0).tolist())
     if rows:
         cv2.imwrite(str(arguments.sheet), np.vstack(rows))
 

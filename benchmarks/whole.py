@@ -23,7 +23,7 @@ import json
 import shlex
 import sys
 import tempfile
-from collections.abc import Container, Iterator, Sequence
+from collections.abc import Container, Iterable, Iterator, Sequence
 from itertools import pairwise
 from pathlib import Path
 from statistics import fmean
@@ -169,11 +169,11 @@ def compare_frame(index: int, mask: Mask, truth: NDArray[np.uint8]) -> tuple[flo
     return float(j), Difference(index, missing, extra, max(measure_thickness(missing), measure_thickness(extra)))
 
 
-def find_pops(video: Path, masks: Sequence[Mask]) -> Iterator[Difference]:
+def find_pops(frames: Iterable[Image], masks: Sequence[Mask]) -> Iterator[Difference]:
     """Yield the changes of the mask that neither motion nor a change of the image explains."""
     flow = cv2.DISOpticalFlow.create(cv2.DISOPTICAL_FLOW_PRESET_FAST)
     rows, columns = np.indices(masks[0].shape, np.float32)
-    images = (cv2.blur(image, (3, 3)) for image in read_images(video))
+    images = (cv2.blur(image, (3, 3)) for image in frames)
     for index, (previous, image) in enumerate(pairwise(images), 1):
         mask, is_changed = masks[index], masks[index] != masks[index - 1]
         if measure_thickness(is_changed) <= _POP:  # a pop is a part of these pixels, so the flow is not needed
@@ -192,7 +192,7 @@ def score(video: Path, mattes: Path) -> tuple[Scores, Image]:
     """Return the scores of the mattes of a video, and its row of the sheet."""
     masks = [read_gray(path) > 127 for path in find_mattes(video, mattes)]
     j, errors = zip(*compare_with_truth(video, masks), strict=True)
-    pops = list(find_pops(video, masks))
+    pops = list(find_pops(read_images(video), masks))
     flawed = fmean(error.is_flaw for error in errors)
     scores = Scores(100 * fmean(j), 100 * flawed, 100 * len(pops) / (len(masks) - 1))
 

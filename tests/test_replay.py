@@ -15,7 +15,8 @@ def test_the_nearest_anchors_move_to_the_few_frames_with_a_true_mask():
 
 
 @pytest.mark.heavy
-def test_a_second_run_stores_nothing_and_scores_the_same(tmp_path, capsys):
+@pytest.mark.parametrize("options", [[], ["--fill"]])
+def test_a_second_run_stores_nothing_and_scores_the_same(tmp_path, capsys, options):
     scene = SceneSource(draw_scene(np.random.default_rng(0), (428, 240)), 3)
     (tmp_path / "set" / "car").mkdir(parents=True)
     write_clip(scene, tmp_path / "set" / "car.mp4")
@@ -24,7 +25,8 @@ def test_a_second_run_stores_nothing_and_scores_the_same(tmp_path, capsys):
 
     runs = []
     for _ in range(2):
-        replay.main([str(tmp_path / "set"), "--store", str(tmp_path / "store"), "--sheet", str(tmp_path / "sheet.png")])
+        files = ["--store", str(tmp_path / "store"), "--sheet", str(tmp_path / "sheet.png")]
+        replay.main([str(tmp_path / "set"), *files, *options])
         stored = {file.name: file.stat().st_mtime_ns for file in (tmp_path / "store").iterdir()}
         runs.append((capsys.readouterr().out, stored))
 

@@ -111,7 +111,7 @@ def _add_lost_regions(
     """Return a find with the separate regions of its neighbors that it lacks. Few references show who comes or goes."""
     for neighbor in near:
         regions = split_regions(neighbor.mask, rules.min_area * int(np.count_nonzero(neighbor.mask)))
-        for region in regions[: rules.max_disputes] if len(regions) > 1 else ():
+        for region in regions[: rules.max_lost] if len(regions) > 1 else ():
             example = Reference.from_mask(neighbor.position, neighbor.window, region)
             expected = carry_map(example.logits, links[neighbor.position].flow) > 0
             if coverage(found.mask, expected) < rules.min_overlap:

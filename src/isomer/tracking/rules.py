@@ -85,6 +85,8 @@ class Rules:
     max_flow_gap: float = 1
     # frames that pay for one further key frame; this bounds the time of a video that the flow cannot follow
     frames_per_key: float = 4
+    # separate regions of a neighbor that are sought on their own if a new one lacks them, the largest first
+    max_lost: int = 4
     # weight of the two key frames around a new one in its logits, where the picture is the same
     smoothing: float = 1.0
 
