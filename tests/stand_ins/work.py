@@ -16,6 +16,7 @@ _STAGES = {
     "segmenting": "isomer.pipeline.frames.video_threads.VideoThreads.__init__",
     "running the main network": "isomer.pipeline.maps.inference.BatchRunner.predict",
     "running DINOv2": "isomer.runtime.backends.shared_dinov2.FrameFeatures.__call__",
+    "drawing from references": "isomer.runtime.networks.sam2.Sam2.attend",
     "estimating edges": "isomer.edges.edge_refiner.EdgeRefiner._estimate",
     "reading an image": "isomer.media.images.files.read_image",
     "decoding a packet": "isomer.media.reading.video.VideoSource._decode_packet",

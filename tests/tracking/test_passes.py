@@ -1,18 +1,17 @@
 """The passes, with SAM 2 itself. The votes are the true masks, with the mistakes that a test names."""
 
-from unittest.mock import create_autospec
-
 import cv2
 import numpy as np
 import pytest
 from drawn_objects import BLUE, RED, MovingBox, render_boxes
+from stand_ins.work import count_work
 
 from isomer.flow.frame_window import HeldFrames
 from isomer.flow.shot import Shot
 from isomer.masks import iou
 from isomer.media import Frame
 from isomer.runtime import Runtime
-from isomer.runtime.networks.sam2 import Sam2, load_sam2
+from isomer.runtime.networks.sam2 import load_sam2
 from isomer.tracking.anchors import list_anchors
 from isomer.tracking.close_up import WHOLE_FRAME
 from isomer.tracking.disputes import drop_scraps
@@ -138,13 +137,12 @@ def test_the_rim_that_all_votes_share_is_not_copied():
 
 
 @pytest.mark.heavy
-def test_a_long_calm_shot_is_drawn_once_without_the_mistakes_of_its_votes(monkeypatch):
+def test_a_long_calm_shot_is_drawn_once_without_the_mistakes_of_its_votes():
     images, labels = render(MovingBox(RED, (90, 110), lambda index: (30 + index // 50, 40)), length=101)
     votes = np.array([cv2.dilate(mask, np.ones((9, 9))) for mask in labels]) > 0
     votes[43, 10:24, 200:214] = True  # an anchor
-    attend = create_autospec(Sam2.attend, side_effect=Sam2.attend)
-    monkeypatch.setattr(Sam2, "attend", attend)
+    drawings = count_work("drawing from references")
     masks = track(images, votes)
     assert find_worst_overlap(masks, labels > 0) > 0.92
     assert not masks[43][10:24, 200:214].any()
-    assert attend.call_count == len(masks)
+    assert len(drawings) == len(masks)
