@@ -68,9 +68,11 @@ class EdgeMemory:
         last_gray, last_levels = _to_gray(last_inputs), _to_levels(last_alpha)
         box = join_windows(windows)
         flow = estimate_flow(_to_gray(inputs[box]), np.ascontiguousarray(last_gray[box]))
-        corners = ((columns.start, rows.start - TILE * index) for index, (rows, columns) in enumerate(windows))
+
+        # The flow counts from each pixel of the tall image, so it gets the way from there to the tile's place.
+        shifts = ((columns.start, rows.start - TILE * index) for index, (rows, columns) in enumerate(windows))
         parts = (flow[locate_window(window, box)] for window in windows)
-        sources = np.concatenate([opencv.add(part, (x, y, 0, 0)) for part, (x, y) in zip(parts, corners, strict=True)])
+        sources = np.concatenate([opencv.add(part, (x, y, 0, 0)) for part, (x, y) in zip(parts, shifts, strict=True)])
 
         # Four planes are warped faster than three.
         planes = opencv.merge([last_gray, opencv.extract_channel(last_inputs, 3), last_levels, last_levels])

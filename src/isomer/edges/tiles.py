@@ -58,8 +58,8 @@ def place_tiles(outline: Mask, covered: Sequence[Window] = ()) -> Iterator[Windo
         _erase_core(remaining, window)
     for top in np.flatnonzero(remaining.any(1)).tolist():
         band = remaining[top : top + _CORE]
-        while band[0, first := int(band[0].argmax())]:
-            left = _choose_left(band, first)
+        while band[0].any():
+            left = _choose_left(band, int(band[0].argmax()))
             x, _, columns, rows = cv2.boundingRect(band[:, left : left + _CORE])
             y = min(max(top + (rows - TILE) // 2, 0), height - TILE)
             x = min(max(left + x + (columns - TILE) // 2, 0), width - TILE)

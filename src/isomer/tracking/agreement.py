@@ -46,7 +46,8 @@ def agree(
     agreed = conclude(drawn)
 
     # Its own masks are better references than the votes, above all where both agree.
-    for _ in range(0 if are_alike else min(rules.rounds, len(votes)) - 1):
+    rounds = 1 if are_alike else min(rules.rounds, len(votes))
+    for _ in range(rounds - 1):
         agreed = conclude(draw_from_others(finder, run(outline, agreed), known, rules, run))
     return agreed
 
