@@ -17,6 +17,7 @@ import argparse
 import hashlib
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import fields, replace
+from itertools import cycle
 from pathlib import Path
 from statistics import fmean
 from typing import Any, NamedTuple
@@ -26,6 +27,7 @@ import numpy as np
 import whole
 from numpy.typing import NDArray
 
+from isomer.flow.network_input import VIEWS, View
 from isomer.flow.shot import Shot
 from isomer.flow.warp import resize_map
 from isomer.masks import Logits, Probability, probability_from_uint8, to_logits
@@ -128,9 +130,9 @@ class Replay:
         frames, rules = Shot(shot.__getitem__, range(len(shot))), self._rules
         finder = Finder(frames, self._sam, rules.side)
 
-        def vote(position: int) -> Probability:
-            file = self._store / f"{key}-{shot[position].index}.npz"
-            [values] = recall(file, lambda: [prepare_vote(self._networks, False, frames, position)().probability])
+        def vote(position: int, view: View) -> Probability:
+            file = self._store / f"{key}-{shot[position].index}-{VIEWS.index(view)}.npz"
+            [values] = recall(file, lambda: [prepare_vote(self._networks, False, frames, position, view)().probability])
             return values
 
         if self._fills:
@@ -138,7 +140,7 @@ class Replay:
             return
         labelled = [position for position, frame in enumerate(shot) if frame.index in video.truths]
         positions = place_anchors(range(len(shot)), labelled, rules)
-        votes = [read_vote(position, vote(position), finder.shape, rules) for position in positions]
+        votes = [read_vote(n, vote(n, view), finder.shape, rules) for n, view in zip(positions, cycle(VIEWS))]
         anchors = agree(finder, votes, (), rules, run_in_turn)
         if rules.drawing_side != rules.side:
             anchors = sharpen(Finder(frames, self._sam, rules.drawing_side), anchors, (), rules, run_in_turn)
@@ -146,8 +148,8 @@ class Replay:
         for anchor, thing in zip(anchors, things, strict=True):
             yield shot[anchor.position], np.maximum(anchor.logits, thing.logits)
 
-    def _fill(self, finder: Finder, vote: Callable[[int], Probability], length: int) -> Iterator[Logits]:
-        tracker = ShotTracker(finder, finder, lambda position: lambda: Vote(vote(position), np.asarray), self._rules)
+    def _fill(self, finder: Finder, vote: Callable[[int, View], Probability], length: int) -> Iterator[Logits]:
+        tracker = ShotTracker(finder, finder, lambda n, view: lambda: Vote(vote(n, view), np.asarray), self._rules)
         drawer = IntervalDrawer(finder, NetworkDetail(self._networks.detail, key_weight=0), self._rules)
         for interval in tracker.track(range(length)):
             frames = Shot(finder.frames.frame, range(length), cached_frames=2 * self._rules.max_spacing)

@@ -40,9 +40,11 @@ class ColorSam:
         """What is red is hairy."""
         return cv2.resize(np.float32(features.fine == 1), (28, 28), interpolation=cv2.INTER_AREA)
 
-    def memorize(self, features: Features, mask: Logits | Proposal, like: Memory | None = None) -> Memory:
+    def memorize(
+        self, features: Features, mask: Logits, like: Memory | None = None, keeps_doubt: bool = False
+    ) -> Memory:
         self.memorized += 1
-        inside = cv2.resize(mask.logits if isinstance(mask, Proposal) else mask, (MASK_SIDE, MASK_SIDE)) > 0
+        inside = cv2.resize(mask, (MASK_SIDE, MASK_SIDE)) > 0
         shares = np.bincount(features.fine[inside], minlength=7) / np.bincount(features.fine.ravel(), minlength=7).clip(
             1
         )

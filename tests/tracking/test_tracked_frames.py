@@ -47,6 +47,21 @@ def worst(frames, truths, *ids):
     return min(iou(mask, truth) if truth.sum() > 600 else mask.sum() < 900 for mask, truth in pairs)
 
 
+def test_the_anchors_are_shown_in_all_four_views_and_their_votes_are_turned_back(color_sam):
+    images, truths = render([MovingBox(RED, (70, 80), lambda n: (20 + 4 * n, 60))], 17)
+    views = set()
+
+    class Watching(ColorBackend):
+        def start(self, frames, flows):
+            box = frames[0, ..., 0] // 2 > frames[0, ..., 2]
+            red, _, blue = np.median(flows[0][box], 0)  # a flow to the right is red, and one to the left is blue
+            views.add((np.nonzero(box)[1].mean() < box.shape[1] / 2, red > blue))
+            return super().start(frames, flows)
+
+    assert worst(create_segmenter(Watching())(images), truths, 1) > 0.85
+    assert len(views) == 4
+
+
 def lose_lower_half(number, values):
     values[len(values) // 2 :] *= number % 3 != 0
 

@@ -29,6 +29,26 @@ class NetworkInput(NamedTuple):
     flows: NDArray[np.uint8]
 
 
+class View(NamedTuple):
+    """How the network is shown a frame. Whether it takes a doubtful thing often depends on that alone."""
+
+    is_mirrored: bool = False
+    is_backward: bool = False
+
+    def turn[Value: np.generic](self, picture: NDArray[Value]) -> NDArray[Value]:
+        """Return an image in this view, or a map of this view as the frame has it."""
+        return np.ascontiguousarray(picture[:, ::-1]) if self.is_mirrored else picture
+
+    def turn_flow(self, flow: Flow) -> Flow:
+        """Return a flow in this view."""
+        flow = -flow if self.is_backward else flow
+        return mirror_flow(flow) if self.is_mirrored else flow
+
+
+VIEWS = View(), View(is_mirrored=True, is_backward=True), View(is_mirrored=True), View(is_backward=True)
+"""All views, in the order in which the anchors of a shot get them."""
+
+
 class PreparedFrame(NamedTuple):
     """A frame with the input of the network.
 
@@ -74,7 +94,7 @@ class InputBuilder:
             network_input = self._create_input(motion.frame, motion.flows) if is_key else None
             yield PreparedFrame(motion.frame, is_key, motion.starts_shot, network_input)
 
-    def create_in_shot(self, frames: FrameWindow, position: int) -> NetworkInput:
+    def create_in_shot(self, frames: FrameWindow, position: int, view: View = View()) -> NetworkInput:
         """Return the network input of any frame of a shot. A rough flow finds the temporal step that shows motion."""
         rough = timed("flow")(create_rough_flow().__call__)
         for step in self._steps:
@@ -82,7 +102,7 @@ class InputBuilder:
                 break
         pairs = islice(_find_flow_ends(frames, position, step), self._views)
         flows = [pair.estimate(self._estimate) for pair in pairs]
-        return self._create_input(frames.frame(position), (flows[0], flows[-1]))
+        return self._create_input(frames.frame(position), (flows[0], flows[-1]), view)
 
     def list_needed(self, shot: range, position: int) -> set[int]:
         """Return the positions of the frames that `create_in_shot` may read."""
@@ -104,9 +124,9 @@ class InputBuilder:
             return self._estimator(source, target)
 
     @timed("resize")
-    def _create_input(self, frame: Frame, estimated: tuple[Flow, ...]) -> NetworkInput:
+    def _create_input(self, frame: Frame, estimated: tuple[Flow, ...], view: View = View()) -> NetworkInput:
         size = self.network_size(*frame.size)
-        image = frame.decoded.resize(size)
+        image, estimated = view.turn(frame.decoded.resize(size)), tuple(map(view.turn_flow, estimated))
         images, flows = [image], [estimated[0]]
         if self._views > 1:
             forward, backward = estimated

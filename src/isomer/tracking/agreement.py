@@ -2,20 +2,18 @@
 
 from collections.abc import Sequence
 from dataclasses import replace
-from functools import partial
 from itertools import combinations
 
 import numpy as np
 
 from isomer.masks import iou
-from isomer.objects.geometry import split_regions, subtract
 from isomer.objects.rules import RULES
 from isomer.tracking.disputes import apply_verdicts, drop_scraps, judge_disputes
 from isomer.tracking.references import Finder, Reference
 from isomer.tracking.rules import Rules
 from isomer.tracking.tracks import RunPass
 
-_SURE = np.float32(4)  # logit up to which a mask guides its new outline
+_SURE = 4  # logit from which on a vote has its full say
 
 
 def agree(
@@ -32,23 +30,20 @@ def agree(
     """
 
     def conclude(drawn: Sequence[Reference]) -> list[Reference]:
-        return [_rate(mask, vote, rules) for mask, vote in zip(apply_verdicts(drawn, verdicts), votes, strict=True)]
+        heeded = [_heed_vote(mask, vote, rules) for mask, vote in zip(drawn, votes, strict=True)]
+        return [_rate(mask, vote, rules) for mask, vote in zip(apply_verdicts(heeded, verdicts), votes, strict=True)]
 
     votes = [drop_scraps(finder, vote, rules) for vote in votes]
-    outline = partial(_outline_again, finder, rules)
-
-    # Votes that hardly differ have nothing to mend in each other, so one round is enough.
-    are_alike = _are_alike(votes, rules)
-    drawn = draw_from_others(finder, run(outline, votes) if are_alike else votes, known, rules, run)
+    drawn = draw_from_others(finder, votes, known, rules, run)
 
     # SAM 2 copies a mistake that neighboring votes share. So what comes and goes is judged once, for all anchors.
     verdicts = judge_disputes(finder, votes, drawn, known, rules, run)
     agreed = conclude(drawn)
 
-    # Its own masks are better references than the votes, above all where both agree.
-    rounds = 1 if are_alike else min(rules.rounds, len(votes))
+    # Its own masks are better references than the votes, unless these hardly differ and have nothing to mend.
+    rounds = 1 if _are_alike(votes, rules) else min(rules.rounds, len(votes))
     for _ in range(rounds - 1):
-        agreed = conclude(draw_from_others(finder, run(outline, agreed), known, rules, run))
+        agreed = conclude(_draw_again(finder, agreed, known, rules, run))
     return agreed
 
 
@@ -77,25 +72,19 @@ def sharpen(
     return [replace(new, trust=old.trust) if iou(new.mask, old.mask) > RULES.same_mask else old for new, old in pairs]
 
 
+def _draw_again(
+    finder: Finder, agreed: Sequence[Reference], known: Sequence[Reference], rules: Rules, run: RunPass
+) -> list[Reference]:
+    """Return the masks of a further round, mixed with those of the last one: each has mistakes of its own."""
+    drawn = draw_from_others(finder, agreed, known, rules, run)
+    pairs = zip(drawn, agreed, strict=True)
+    return [replace(new, logits=(1 - rules.inertia) * new.logits + rules.inertia * old.logits) for new, old in pairs]
+
+
 def _are_alike(votes: Sequence[Reference], rules: Rules) -> bool:
     """Whether all votes show the same mask. That says little about them in a short shot, whose frames are alike."""
     is_long = bool(votes) and votes[-1].position - votes[0].position >= rules.calm_frames
     return is_long and all(iou(one.mask, other.mask) > RULES.same_mask for one, other in combinations(votes, 2))
-
-
-def _outline_again(finder: Finder, rules: Rules, anchor: Reference) -> Reference:
-    """Return an anchor with the rims that SAM 2 draws from points. From references, it copies those of the votes.
-
-    Points do not tell it what belongs to the subject, so no thick part is added or lost.
-    """
-    mask = anchor.mask
-    for region in split_regions(mask, rules.min_area * np.count_nonzero(mask))[: rules.max_outlines]:
-        rough = np.where(anchor.mask & ~region, -_SURE, anchor.logits.clip(-_SURE, _SURE))
-        outline = finder.read_close_up(anchor.position, anchor.window).outline(rough) > 0
-        is_thick = subtract(region, outline) | subtract(outline, region) | (outline & ~region & anchor.mask)
-        if (outline & region).any():
-            mask = np.where((outline ^ region) & ~is_thick, outline, mask)
-    return replace(Reference.from_mask(anchor.position, anchor.window, mask), trust=anchor.trust)
 
 
 def _choose_references(
@@ -107,6 +96,12 @@ def _choose_references(
     half = rules.references // 2
     references = [*known[:half], *(anchors[other] for other in others), *known[half:]]
     return references or [anchors[index]]  # a shot may have a single frame
+
+
+def _heed_vote(drawn: Reference, vote: Reference, rules: Rules) -> Reference:
+    """Return a mask in which its own vote decides where SAM 2 is unsure."""
+    say = vote.logits.clip(0 if rules.keeps_doubtful else -_SURE, _SURE) / _SURE
+    return replace(drawn, logits=drawn.logits + rules.own_say * say)
 
 
 def _rate(drawn: Reference, vote: Reference, rules: Rules) -> Reference:

@@ -46,6 +46,7 @@ class Sought(NamedTuple):
     references: Sequence[Memory]
     recent: Sequence[Memory] = ()  # the nearest first
     expected: Mask | None = None
+    takes_median: bool = False  # of all of SAM 2's answers, and not the one that fits best
 
 
 def prefer_large(candidates: Sequence[Candidate]) -> Candidate:
@@ -126,13 +127,12 @@ class CloseUp:
         """
         features = [self._sam.attend(self._features, sought.references, *sought.recent) for sought in objects]
         answers = self._sam.decode_batch(features, [()] * len(objects)) if objects else []
-        return [self._choose(answer, sought.expected) for answer, sought in zip(answers, objects, strict=True)]
+        return [self._choose(answer, sought) for answer, sought in zip(answers, objects, strict=True)]
 
-    def memorize(self, mask: Logits | Proposal, like: Memory | None = None) -> Memory:
-        """Return the memory of the object's mask, a given one or that of `find`; see `Sam2.memorize`."""
-        if isinstance(mask, Proposal):
-            return self._sam.memorize(self._features, mask._replace(logits=self._crop(mask.logits, self._side // 4)))
-        return self._sam.memorize(self._features, self._crop(resize_map(mask, *self._shape), self._side), like)
+    def memorize(self, logits: Logits, like: Memory | None = None, *, keeps_doubt: bool = False) -> Memory:
+        """Return the memory of the object's mask; see `Sam2.memorize`."""
+        part = self._crop(resize_map(logits, *self._shape), self._side)
+        return self._sam.memorize(self._features, part, like, keeps_doubt=keeps_doubt)
 
     def find_hair(self, united: Probability, shape: tuple[int, int]) -> Probability:
         """Return the map of hair of the frame in some shape, given that of its objects."""
@@ -147,12 +147,13 @@ class CloseUp:
         outside = ~draw_box((*self._corner, *self._sides), self._shape)
         return bool(cv2.dilate(outside.view(np.uint8), np.ones((7, 7), np.uint8))[mask].any())
 
-    def _choose(self, proposals: Sequence[Proposal], expected: Mask | None) -> Proposal | None:
+    def _choose(self, proposals: Sequence[Proposal], sought: Sought) -> Proposal | None:
         """Of SAM 2's three masks, prefer the one that is like the expected: not now a shirt, then its wearer."""
-        shape = proposals[0].logits.shape
+        shape, expected = proposals[0].logits.shape, sought.expected
         near = np.zeros(shape, bool) if expected is None else self._crop(expected.astype(np.float32), shape[0]) > 0.5
         best = max(proposals[1:], key=lambda proposal: proposal.quality + iou(proposal.logits > 0, near))
-        return best._replace(logits=self._paste(best.logits)) if best.is_visible else None
+        logits = np.median([proposal.logits for proposal in proposals], 0) if sought.takes_median else best.logits
+        return best._replace(logits=self._paste(logits)) if best.is_visible else None
 
     def _locate(self, points: Sequence[Point]) -> NDArray[np.float64]:
         """Return points of the frame as fractions of the part's sides, [N, 2]."""

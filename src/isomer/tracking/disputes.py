@@ -24,7 +24,7 @@ _STEP = 2  # frames over which motion is measured
 _FLOW_NOISE = 0.001  # motion, as a fraction of the diagonal, that the flow shows for a thing at rest
 _PARALLAX = 2 / 3  # fraction of its surroundings' motion by which that of scenery may differ
 _SAME_PICTURE = 0.75  # mean confidence of the flow from which on a place has not changed
-_MAX_SCRAPS = 12  # of a vote whose motion is measured
+_MAX_REGIONS = 12  # of a mask that are examined one by one, which bounds the time
 _MOST = 0.75  # fraction of the anchors
 
 
@@ -52,7 +52,7 @@ def drop_scraps(finder: Finder, vote: Reference, rules: Rules) -> Reference:
         return vote
     subject, *others = regions
     small = [region for region in others if np.count_nonzero(region) < rules.max_scrap * np.count_nonzero(subject)]
-    scraps = [region for region in small[:_MAX_SCRAPS] if _rests(finder, region, vote)]
+    scraps = [region for region in small[:_MAX_REGIONS] if _rests(finder, region, vote)]
     if not (scraps and moves_by_itself(finder, subject, vote)):
         return vote
     return replace(vote, logits=np.where(np.any(scraps, 0), -CERTAIN, vote.logits))
@@ -85,6 +85,8 @@ def judge_disputes(
             or _is_taken_at_rest(sightings, anchors, ((end, search(end)) for end in known[:2]), rules)
             or _measure_moving_area(finder, sightings, anchors) > rules.moving_area * usual_area
         )
+        if is_taken and not rules.keeps_doubtful:
+            sightings = _drop_scenery(finder, sightings, anchors)
         verdicts.append(Verdict(is_taken, sightings))
     return verdicts
 
@@ -164,6 +166,20 @@ def _search_anchor(finder: Finder, region: Reference, anchor: Reference) -> Refe
         if coverage(region.mask, back.mask) <= 0.5:
             return None
     return found
+
+
+def _drop_scenery(
+    finder: Finder, sightings: Mapping[int, Logits], anchors: Mapping[int, _Opinions]
+) -> dict[int, Logits]:
+    """Return the sightings of a thing without the scenery that SAM 2 takes for it, as a lamp post for a hammer."""
+    things = [Reference(position, WHOLE_FRAME, logits) for position, logits in sightings.items()]
+    voted = [thing for thing in things if coverage(anchors[thing.position].vote.mask, thing.mask) > 0.5]
+    kept = dict(sightings)
+    for thing in (thing for thing in things if thing not in voted):
+        for region in split_regions(thing.mask, 0)[:_MAX_REGIONS]:
+            if is_scenery(finder.frames, Reference.from_mask(thing.position, WHOLE_FRAME, region), voted):
+                kept[thing.position] = np.where(region, -CERTAIN, kept[thing.position])
+    return kept
 
 
 def _is_sighted(region: Reference, sightings: Mapping[int, Logits], rules: Rules) -> bool:

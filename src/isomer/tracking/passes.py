@@ -2,10 +2,11 @@
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
-from itertools import pairwise
+from itertools import cycle, pairwise
 
 import numpy as np
 
+from isomer.flow.network_input import VIEWS, View
 from isomer.flow.warp import resize_map
 from isomer.masks import Probability
 from isomer.objects.cropping import locate_in_part
@@ -129,14 +130,16 @@ class ShotTracker:
                 self.finder.read_close_up(position, mask.window)
             return vote, mask
 
-        anchors = ((n, self.prepare_vote(n) if self.search.has_votes else lambda: nothing) for n in positions)
+        # In one view, all votes would share the network's whims. With the views in turn, SAM 2 evens these out.
+        prepare = self.prepare_vote if self.search.has_votes else lambda position, view: lambda: nothing
+        anchors = ((position, prepare(position, view)) for position, view in zip(positions, cycle(VIEWS)))
         results = self.run(collect, anchors)
         return {mask.position: vote for vote, mask in results}, [mask for _, mask in results]
 
     def _read_point(self) -> Reference:
         assert self.search.point
         point, position = self.search.point
-        shown = self._resize(self.prepare_vote(position)().probability) > 0.5
+        shown = self._resize(self.prepare_vote(position, View())().probability) > 0.5
         return outline_point(self.finder, position, locate_in_part(point, self.finder.frames.frame(position)), shown)
 
     def _resize(self, probability: Probability) -> Probability:

@@ -21,6 +21,7 @@ from isomer.tracking.close_up import CERTAIN, CloseUp, Sought, place_window
 
 _KEPT_PIXELS = 48 * SIDE**2  # of the close-ups whose features are kept, 150 MB; others are computed again
 _MAX_CLOSE_UPS = 3  # that one search reads, each wider than the last
+_CLEAR = 2.0  # logit that half of a vote has at least when SAM 2 reads it
 
 
 @dataclass(frozen=True, eq=False)
@@ -32,12 +33,14 @@ class Reference:
         window: Part of the frame that SAM 2 reads.
         logits: Logits of the object in the whole frame, float32 [h, w].
         trust: How well SAM 2 and the vote agree in this frame, from 0 to 1.
+        is_vote: Whether SAM 2 reads its probabilities, and not its mask. So a doubtful part of a vote counts less.
     """
 
     position: int
     window: Box
     logits: Logits
     trust: float = 0.0
+    is_vote: bool = False
 
     @property
     def mask(self) -> Mask:
@@ -84,7 +87,7 @@ class Finder:
         """Return a frame with what some references have in common.
 
         Args:
-            guess: The frame, with the part that SAM 2 reads first. Its mask selects one of SAM 2's three answers.
+            guess: The frame, with the part that SAM 2 reads first. Its mask, if any, selects one of the answers.
             references: Frames that show the object, the best first. Those with an empty mask are left out.
             count: Number of references that SAM 2 gets. Fewer are repeated, as each number compiles a network.
         """
@@ -95,11 +98,14 @@ class Finder:
         if not memories or is_blank(self.frames.frame(guess.position).decoded):
             return found
 
+        # SAM 2 rates its answers nearly alike, so without a guess chance would choose, and anew in each frame.
+        sought = Sought(memories, expected=guess.mask, takes_median=not guess.is_visible)
+
         # A poor guess must not cut the object off, so the part grows while the object reaches its border.
         window = guess.window
         for _ in range(_MAX_CLOSE_UPS):
             close_up = self.read_close_up(guess.position, window)
-            [proposal] = close_up.find_all([Sought(memories, expected=guess.mask)])
+            [proposal] = close_up.find_all([sought])
             if not proposal:
                 break
             found = replace(guess, window=window, logits=proposal.logits)
@@ -125,6 +131,14 @@ class Finder:
 
         def memorize() -> Memory:
             close_up = self.read_close_up(reference.position, reference.window)
+            if reference.is_vote:
+                return close_up.memorize(_strengthen(reference), keeps_doubt=True)
             return close_up.memorize(np.where(reference.mask, CERTAIN, -CERTAIN))
 
         return self._memories.setdefault(reference, Once()).get(memorize)
+
+
+def _strengthen(vote: Reference) -> Logits:
+    """Return the logits of a vote, raised if most of it is doubtful: SAM 2 would take a sure scrap for its subject."""
+    usual = float(np.median(vote.logits[vote.mask]))
+    return vote.logits * max(_CLEAR / usual, 1)

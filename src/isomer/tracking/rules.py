@@ -29,12 +29,14 @@ class Rules:
     # Agreement
     # rounds in which the anchors are drawn from each other
     rounds: int = 2
+    # weight that an anchor's logits keep in the next round
+    inertia: float = 0.4
     # frames over which all votes have to show the same mask, so that one round is enough
     calm_frames: int = 100
     # references from which SAM 2 draws a frame; the time of its attention grows with their number
     references: int = 4
-    # regions of an anchor that are outlined again between the rounds, the largest first
-    max_outlines: int = 3
+    # logit by which an anchor's own vote, where it is sure, moves what SAM 2 draws from the others
+    own_say: float = 1.0
     # trust that a reference loses with each anchor between it and the frame
     distance_cost: float = 0.02
 

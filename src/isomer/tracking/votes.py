@@ -3,6 +3,7 @@
 from collections.abc import Callable
 from typing import NamedTuple
 
+from isomer.flow.network_input import View
 from isomer.flow.warp import resize_map
 from isomer.masks import Probability, to_logits
 from isomer.objects.main_object import keep_main_object
@@ -18,11 +19,11 @@ class Vote(NamedTuple):
     add_bystanders: Callable[[Probability], Probability]
 
 
-type PrepareVote = Callable[[int], Callable[[], Vote]]
-"""Reads the frame at a position, and returns what runs the main network on it, which any thread may call."""
+type PrepareVote = Callable[[int, View], Callable[[], Vote]]
+"""Reads the frame at a position, and returns what runs the main network on a view of it, which any thread may call."""
 
 
 def read_vote(position: int, probability: Probability, shape: tuple[int, int], rules: Rules) -> Reference:
     """Return the main objects in a map of the main network."""
     main = resize_map(keep_main_object(probability), *shape)
-    return Reference(position, place_window(main > rules.possible), to_logits(main))
+    return Reference(position, place_window(main > rules.possible), to_logits(main), is_vote=True)

@@ -23,7 +23,7 @@ def run_dinov2(runtime: Runtime) -> list[np.ndarray]:
 def run_sam2(runtime: Runtime) -> list[np.ndarray]:
     sam = Sam2(runtime)
     features = sam.encode(IMAGE)
-    memory = sam.memorize(features, sam.decode(features, [(0.5, 0.9, PointKind.INSIDE)])[0])
+    memory = sam.memorize(features, sam.decode(features, [(0.5, 0.9, PointKind.INSIDE)])[0].logits)
     return [*features, sam.attend(features, [memory]).coarse]
 
 
@@ -59,7 +59,7 @@ def test_transposed_weights_become_convolutions_too() -> None:
 
     sam, path = Sam2(), NETWORKS["sam2"].locate("memory_attention.onnx")
     features = sam.encode(IMAGE)
-    cells, pointer = sam.memorize(features, sam.decode(features, [(0.5, 0.9, PointKind.INSIDE)])[0])
+    cells, pointer = sam.memorize(features, sam.decode(features, [(0.5, 0.9, PointKind.INSIDE)])[0].logits)
     inputs = [features.coarse.astype(np.float32), cells[None], pointer[None], np.zeros(1, np.int64)]
     converted = to_convolutions(core().read_model(path))
     assert sum(node.get_type_name() == "Convolution" for node in converted.get_ordered_ops()) >= 6 * 4
@@ -98,7 +98,7 @@ def test_attention_in_float_is_nearer_to_the_exact_result():
 
     sam, path = Sam2(), NETWORKS["sam2"].locate("memory_attention.onnx")
     features = sam.encode(IMAGE)
-    cells, pointer = sam.memorize(features, sam.decode(features, [(0.5, 0.9, PointKind.INSIDE)])[0])
+    cells, pointer = sam.memorize(features, sam.decode(features, [(0.5, 0.9, PointKind.INSIDE)])[0].logits)
     inputs = [features.coarse.astype(np.float32), np.stack([cells] * 2), np.stack([pointer] * 2), np.zeros(2, np.int64)]
     outputs = []
     for change in to_float, keep_attention_in_float, lambda model: model:

@@ -75,3 +75,15 @@ def test_converted_modules_track_like_transformers():
     no_prompt = torch.zeros(MASK_SIDE, MASK_SIDE), torch.tensor([[[0.0, 0.0, PointKind.NOTHING]]])
     [logits], [qualities], _, _ = parts.Decoder(sam)(fine, middle, coarse, *no_prompt)
     assert (logits[1 + qualities[1:].argmax()] - expected).std() < 0.005 * expected.std()  # its memories are bfloat16
+
+
+def test_a_memory_that_keeps_doubt_hardly_depends_on_the_side_to_which_a_doubtful_part_falls():
+    sam, (frame, labels) = load_sam2(), FRAMES[0]
+    features = sam.encode(frame.image)
+    masks = [np.float32(np.select([labels == 1, labels == 2], [10, doubt], -10)) for doubt in (-0.1, 0.1)]
+
+    def measure_change(keeps_doubt):
+        without, with_part = (sam.memorize(features, mask, keeps_doubt=keeps_doubt).cells for mask in masks)
+        return np.abs(without - with_part).mean()
+
+    assert measure_change(True) < measure_change(False) / 5

@@ -8,6 +8,7 @@ from numpy.typing import NDArray
 
 from isomer.flow import ANCHOR_INTERVAL
 from isomer.flow.frame_window import FrameWindow
+from isomer.flow.network_input import View
 from isomer.masks import Probability, probability_to_uint8
 from isomer.objects.faint_objects import add_all_traces, add_faint_objects, add_twins
 from isomer.objects.filling.detail_inputs import KnownMap
@@ -23,12 +24,12 @@ from isomer.tracking.votes import Vote
 
 
 def prepare_vote(
-    networks: StreamNetworks, is_for_hiding: bool, frames: FrameWindow, position: int
+    networks: StreamNetworks, is_for_hiding: bool, frames: FrameWindow, position: int, view: View
 ) -> Callable[[], Vote]:
     """Read a frame of a shot, and return what runs the main network on it."""
-    inputs = networks.inputs.create_in_shot(frames, position)
+    inputs = networks.inputs.create_in_shot(frames, position, view)
     add_bystanders = _choose_bystanders(networks, is_for_hiding)
-    return lambda: Vote(leave_out_page(networks.predict(inputs), inputs.images[0]), add_bystanders)
+    return lambda: Vote(view.turn(leave_out_page(networks.predict(inputs), inputs.images[0])), add_bystanders)
 
 
 def _choose_bystanders(networks: StreamNetworks, is_for_hiding: bool) -> Callable[[Probability], Probability]:

@@ -13,7 +13,8 @@ import cv2
 import numpy as np
 from numpy.typing import NDArray
 
-from isomer.masks import Logits, Probability
+from isomer import opencv
+from isomer.masks import Logits, Probability, to_probability
 from isomer.runtime import Runtime
 from isomer.runtime.machine import count_streams, count_threads
 from isomer.runtime.network import Inputs, NetworkFunction, load_network
@@ -153,17 +154,20 @@ class Sam2:
             for logits, qualities, pointers, visibility in answers
         ]
 
-    def memorize(self, features: Features, mask: Logits | Proposal, like: Memory | None = None) -> Memory:
-        """Return the memory of a given mask, which counts as certain, or of one that the network has proposed.
+    def memorize(
+        self, features: Features, mask: Logits, like: Memory | None = None, *, keeps_doubt: bool = False
+    ) -> Memory:
+        """Return the memory of a mask.
 
-        For a given mask, another memory of the same object saves a run of the decoder.
+        Args:
+            features: Features of the image.
+            mask: Logits of the object, of any size.
+            like: Another memory of the same object, which saves a run of the decoder.
+            keeps_doubt: Whether the memory has the probability of each pixel, and not only the likelier side.
         """
-        size = features.side, features.side
-        if isinstance(mask, Proposal):
-            pointer, probability = mask.pointer, (1 + np.tanh(cv2.resize(mask.logits, size) / 2)) / 2
-        else:
-            pointer = (like or self.decode(features, mask=10 * np.sign(mask))[0]).pointer
-            probability = (cv2.resize(mask, size) > 0).astype(np.float32)
+        pointer = (like or self.decode(features, mask=10 * np.sign(mask))[0]).pointer
+        logits = opencv.resize(mask, (features.side, features.side))
+        probability = to_probability(logits) if keeps_doubt else (logits > 0).astype(np.float32)
         inputs: Inputs = {"coarse": features.coarse, "mask": probability}
         return Memory(self._get_part("memory_encoder", features.side)(inputs)[0], pointer)
 
