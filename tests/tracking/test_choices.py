@@ -15,14 +15,13 @@ from isomer.tracking.tracks import run_in_turn
 
 
 class Doubting(ColorBackend):
-    """Gives what is blue one probability in the left half of what it reads, and another in the right half."""
+    """Gives what is blue some probability."""
 
-    def __init__(self, left, right):
-        self.left, self.right = left, right
+    def __init__(self, probability):
+        self.probability = probability
 
     def start(self, frames, flows):
-        is_left = np.arange(frames.shape[2]) < frames.shape[2] / 2
-        factor = np.where(frames.argmax(-1) == 2, np.where(is_left, self.left, self.right), 1)
+        factor = np.where(frames.argmax(-1) == 2, self.probability, 1)
         maps = np.float32(super().start(frames, flows)() * factor)
         return lambda: maps
 
@@ -54,7 +53,7 @@ def test_best_has_the_objects_of_the_default(color_sam):
     images, truths = render(boxes, 16)
     for vote, ids in (0.4, [1]), (1, [1, 2]):
         for quality in "default", "best":
-            masks = segment(images, Doubting(vote, vote), quality=quality)
+            masks = segment(images, Doubting(vote), quality=quality)
             assert [number for number in (1, 2) if masks[truths == number].mean() > 0.5] == ids
 
 

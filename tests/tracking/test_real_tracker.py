@@ -26,14 +26,14 @@ def test_the_default_keeps_a_car_in_every_frame_while_the_camera_pans():
 
 
 def test_an_object_stays_whole_after_its_votes_have_ended():
-    class SeesLeftHalf(ColorBackend):
+    class SeesUpperHalf(ColorBackend):
         def start(self, frames, flows):
             maps = super().start(frames, flows)()
-            maps[..., maps.shape[-1] // 2 :] = 0
+            maps[:, maps.shape[1] // 2 :] = 0
             return lambda: maps
 
-    frames, truths = track([MovingBox(RED, (60, 70), lambda n: (10 + n * n // 2, 60))], 20, SeesLeftHalf())
-    assert not truths[-1][:, :160].any()
+    frames, truths = track([MovingBox(RED, (70, 40), lambda n: (60, 6 + n * n // 3))], 20, SeesUpperHalf())
+    assert not truths[-1][:96].any()
     assert min(iou(frame.mask(), truth > 0) for frame, truth in zip(frames, truths, strict=True)) > 0.8
 
 

@@ -21,14 +21,14 @@ from isomer.tracking.references import Reference
 
 
 class ErringBackend(ColorBackend):
-    """Changes its maps with a function of their number and the map."""
+    """Changes its maps with a function of their number, the map, and where the frame is blue; it may be mirrored."""
 
-    def __init__(self, change=lambda number, values: None):
+    def __init__(self, change=lambda number, values, is_blue: None):
         self.change, self.calls = change, 0
 
     def start(self, frames, flows):
         maps, self.calls = super().start(frames, flows)(), self.calls + 1
-        self.change(self.calls, maps[0])
+        self.change(self.calls, maps[0], frames[0].argmax(-1) == 2)
         return lambda: maps
 
 
@@ -62,7 +62,7 @@ def test_the_anchors_are_shown_in_all_four_views_and_their_votes_are_turned_back
     assert len(views) == 4
 
 
-def lose_lower_half(number, values):
+def lose_lower_half(number, values, _):
     values[len(values) // 2 :] *= number % 3 != 0
 
 
@@ -109,12 +109,12 @@ def test_two_that_always_touch_get_two_ids_from_one_run_of_the_encoder(color_sam
 
 @pytest.mark.parametrize("blinks", [False, True])
 def test_a_small_object_is_kept_in_all_frames_or_in_none(color_sam, blinks):
-    def hide_right_half(number, values):
-        values[:, values.shape[1] // 2 :] *= not blinks or number % 3 == 0
+    def hide_blue(number, values, is_blue):
+        values[is_blue] *= not blinks or number % 3 == 0
 
     boxes = [MovingBox(RED, (80, 100), lambda n: (30 + 2 * n, 40)), MovingBox(BLUE, (40, 50), lambda n: (240, 60))]
     images, truths = render(boxes, 8)
-    frames = create_segmenter(ErringBackend(hide_right_half), key_interval=1)(images)
+    frames = create_segmenter(ErringBackend(hide_blue), key_interval=1)(images)
     assert [frame.mask()[truth == 2].mean() > 0.5 for frame, truth in zip(frames, truths, strict=True)] == [
         not blinks
     ] * 8
@@ -150,7 +150,7 @@ def test_somebody_who_hurries_through_an_empty_shot_is_found(color_sam):
 
 
 def test_a_product_at_rest_is_an_object_although_its_votes_are_unsure_of_a_quarter(color_sam):
-    def doubt_the_saucer(_, values):
+    def doubt_the_saucer(number, values, _):
         values[len(values) * 120 // 192 :] *= 0.7
 
     images, truths = render([MovingBox(BLUE, (90, 80), lambda n: (100, 60))], 80)
@@ -171,8 +171,8 @@ def test_a_guest_who_stands_still_is_kept_although_the_tracker_takes_the_host_fo
 
 @pytest.mark.heavy
 def test_a_parked_car_does_not_take_the_place_of_an_object_that_has_left(color_sam):
-    def show_it_alone(_, values):
-        values[:, : values.shape[1] // 4] *= values[:, values.shape[1] // 4 :].max() < 0.5
+    def show_it_alone(number, values, is_blue):
+        values[is_blue] *= values[~is_blue].max() < 0.5
 
     boxes = [MovingBox(RED, (70, 80), lambda n: (100 + 3 * n, 60)), MovingBox(BLUE, (50, 40), lambda n: (15, 120))]
     images, truths = render(boxes, 150)
@@ -208,7 +208,7 @@ def test_the_time_of_a_video_that_the_flow_cannot_follow_is_bounded(color_sam):
 
 @pytest.mark.parametrize("length", [6, 40])
 def test_black_frames_get_no_vote_and_no_object(color_sam, length):
-    def take_flat_frames(_, values):
+    def take_flat_frames(number, values, _):
         values += not values.any()
 
     images, truths = render([MovingBox(RED, (70, 80), lambda n: (40 + 2 * n, 60))], 14)
