@@ -62,7 +62,9 @@ def measure(
         masks = np.array([frame.mask() for frame in segmenter(map(np.ascontiguousarray, inputs))])
         if file:
             file.parent.mkdir(parents=True, exist_ok=True)
-            np.savez_compressed(file, masks=masks)
+            unfinished = file.with_suffix(".part.npz")  # a stopped run must not leave half a file for the next
+            np.savez_compressed(unfinished, masks=masks)
+            unfinished.replace(file)
         return masks
 
     plain = run("plain", images)
