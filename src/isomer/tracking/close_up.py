@@ -148,7 +148,7 @@ class CloseUp:
         return bool(cv2.dilate(outside.view(np.uint8), np.ones((7, 7), np.uint8))[mask].any())
 
     def _choose(self, proposals: Sequence[Proposal], sought: Sought) -> Proposal | None:
-        """Of SAM 2's three masks, prefer the one that is like the expected: not now a shirt, then its wearer."""
+        """Return the median of SAM 2's masks, or the one that is like the expected: not now a shirt, then a person."""
         shape, expected = proposals[0].logits.shape, sought.expected
         near = np.zeros(shape, bool) if expected is None else self._crop(expected.astype(np.float32), shape[0]) > 0.5
         best = max(proposals[1:], key=lambda proposal: proposal.quality + iou(proposal.logits > 0, near))

@@ -175,7 +175,8 @@ def _drop_scenery(
     things = [Reference(position, WHOLE_FRAME, logits) for position, logits in sightings.items()]
     voted = [thing for thing in things if coverage(anchors[thing.position].vote.mask, thing.mask) > 0.5]
     kept = dict(sightings)
-    for thing in (thing for thing in things if thing not in voted):
+    unconfirmed = [thing for thing in things if thing not in voted]
+    for thing in unconfirmed:
         for region in split_regions(thing.mask, 0)[:_MAX_REGIONS]:
             if is_scenery(finder.frames, Reference.from_mask(thing.position, WHOLE_FRAME, region), voted):
                 kept[thing.position] = np.where(region, -CERTAIN, kept[thing.position])

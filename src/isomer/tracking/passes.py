@@ -130,7 +130,7 @@ class ShotTracker:
                 self.finder.read_close_up(position, mask.window)
             return vote, mask
 
-        # In one view, all votes would share the network's whims. With the views in turn, SAM 2 evens these out.
+        # In one view, all votes would share the network's mistakes. With the views in turn, SAM 2 evens these out.
         prepare = self.prepare_vote if self.search.has_votes else lambda position, view: lambda: nothing
         anchors = ((position, prepare(position, view)) for position, view in zip(positions, cycle(VIEWS)))
         results = self.run(collect, anchors)

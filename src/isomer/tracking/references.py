@@ -21,7 +21,7 @@ from isomer.tracking.close_up import CERTAIN, CloseUp, Sought, place_window
 
 _KEPT_PIXELS = 48 * SIDE**2  # of the close-ups whose features are kept, 150 MB; others are computed again
 _MAX_CLOSE_UPS = 3  # that one search reads, each wider than the last
-_CLEAR = 2.0  # logit that half of a vote has at least when SAM 2 reads it
+_MIN_USUAL_LOGIT = 2.0  # median within the mask of a vote, to which a weaker one is raised before SAM 2 reads it
 
 
 @dataclass(frozen=True, eq=False)
@@ -141,4 +141,4 @@ class Finder:
 def _strengthen(vote: Reference) -> Logits:
     """Return the logits of a vote, raised if most of it is doubtful: SAM 2 would take a sure scrap for its subject."""
     usual = float(np.median(vote.logits[vote.mask]))
-    return vote.logits * max(_CLEAR / usual, 1)
+    return vote.logits * max(_MIN_USUAL_LOGIT / usual, 1)
