@@ -107,6 +107,16 @@ def test_a_second_mark_of_a_flaw_mends_all_frames_between_both(first_x, left):
     assert list_frames_with(session, thing) == left
 
 
+def test_an_earlier_mark_on_a_twin_at_rest_does_not_draw_the_following_away():
+    twin = MovingBox(BLUE, (50, 50), lambda n: (250, 120))
+    thing = MovingBox(BLUE, (30, 30), lambda n: (80 + 3 * n, 20))
+    frames, truth = zip(*render_boxes([BODY, twin, thing], 6), strict=True)
+    session = Session([frame.image for frame in frames], store_labels([np.uint8(each > 0) for each in truth]))
+    session.add(Correction(5, brush=Stroke(((275 / WIDTH, 145 / HEIGHT),), 37 / HEIGHT, erase=True)))
+    session.add(remove(0, 95, 35))
+    assert list_frames_with(session, np.equal(truth, 3)) == []
+
+
 def test_frames_that_only_lose_a_trace_are_not_listed():
     session, thing = open_session(MovingBox(BLUE, (24, 24), lambda n: (150, 80)), [True] * 5)
     for position in 3, 4:

@@ -134,7 +134,7 @@ class FlawFollower:
             if is_repeated(trail.image, image := mark.read_image(position)):
                 frame = replace(last, position=position) if last else self._repeat_mark(position, trail)
             else:
-                frame, trail = self._visit(position, self._carry(trail, image), was_gone=may_end and misses > 0)
+                frame, trail = self._visit(position, self._carry(trail, image), misses > 0, may_end)
                 # Invisible traces do not count: they lie beside every outline, so following would never end.
                 misses = 0 if frame.is_found or frame.is_visible else misses + 1
                 doubts = 0 if frame.is_recognized else doubts + frame.mends
@@ -171,16 +171,17 @@ class FlawFollower:
         belief = compare_pixels(look_up(trail.belief, sources), look_up(trail.image, sources), image)
         return _Trail(image, move(trail.place), belief, move(trail.marked), trail.memories)
 
-    def _visit(self, position: int, arrival: _Trail, was_gone: bool) -> tuple[_Frame, _Trail]:
+    def _visit(self, position: int, arrival: _Trail, was_gone: bool, may_end: bool) -> tuple[_Frame, _Trail]:
         """Return a frame as the marks and the frames before show it, and its trail.
 
-        A flaw that `was_gone` comes back only if it is recognized. Anything else would come and go.
+        A flaw that `was_gone` and `may_end` comes back only if it is recognized. Anything else would come and go.
         """
         mark, partner, stored = self._mark, self._partner, self._read_stored(position)
         # Where no edge stops it, a removal would creep from a dark gap into the sleeve.
         stored = stored._replace(changeable=stored.changeable & ~mark.find_kept(arrival.image))
         at_rest = mark.find_at_rest(arrival.image)
-        if partner:
+        # The earlier mark may be on something that only looks alike, such as the other arm.
+        if partner and (was_gone or (partner.flaw & grow(arrival.place, self._reach)).any()):
             at_rest = np.maximum(at_rest, partner.find_at_rest(arrival.image))
         if float(at_rest.sum()) > max(self._area / 2, 2 * float(arrival.belief[arrival.place].sum())):
             # Something has passed it, and taken the flow along.
@@ -204,7 +205,7 @@ class FlawFollower:
             judged = mended if mended.any() else found  # the haze around a thing is not like it
             likeness = float(thing[judged].mean() + 2 * _MARK_WEIGHT * at_rest[judged].mean())
             frame.is_recognized = frame.shape is not None or likeness > _RECOGNIZED
-        if was_gone and mended.any() and not frame.is_recognized:
+        if was_gone and may_end and mended.any() and not frame.is_recognized:
             found = mended = np.zeros_like(found)
         frame.flaw, frame.mends = found | self._sweep(arrival.marked & (evidence > 0), stored), bool(mended.any())
         frame.is_found = bool(found.any())
