@@ -240,6 +240,15 @@ def test_a_part_that_the_map_drops_goes_at_once() -> None:
     assert after <= alone + 20
 
 
+def test_a_part_that_the_map_gains_slowly_keeps_no_hole() -> None:
+    image, disc = draw_disc(200, 320)
+    half = disc * (np.arange(320) < 160)
+    refine_frame = EdgeRefiner("refined").start_video()
+    for certainty in 0, 0.3, 0.55, 0.8, 1:
+        alpha = refine_frame(Frame(0, image, 0, ""), coarsen(np.maximum(half, certainty * disc))).alpha_values()
+    assert alpha[cv2.erode(disc, np.ones((13, 13))) > 0].min() > 200
+
+
 def test_edges_forget_the_frames_before_an_anchor() -> None:
     image, disc = draw_disc(96, 160)
     noise = np.random.default_rng(1).integers(0, 4, (ANCHOR_INTERVAL + 2, *image.shape), np.uint8)

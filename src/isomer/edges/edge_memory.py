@@ -23,7 +23,8 @@ _AROUND = np.ones((5, 5), np.uint8)  # cells around a change of the map in which
 _SURE, _PATCH = 64, np.ones((7, 7), np.uint8)  # levels from 0 or 255 up to which a cell is sure; a patch of others
 _AROUND_PATCH = np.ones((9, 9), np.uint8)
 _PATCH_INERTIA = 0.6  # weight of the last alpha in such a patch, where the picture is the same
-_TRAIL_FADE = 64  # levels per frame; a trail that goes at once is seen as a pop
+_HOLE = np.ones((13, 13), np.uint8)  # cells from which on a gap in a sure map is a mistake
+_FADE = 64  # levels per frame; a trail that goes at once is seen as a pop
 
 
 class CarriedTiles(NamedTuple):
@@ -83,17 +84,23 @@ class EdgeMemory:
         values = opencv.extract_channel(tiles, 3)
         is_same = opencv.dilate(opencv.absdiff(values, old_map), _AROUND) <= 128
         trust = compute_trust(_to_gray(tiles), old_gray) * is_same
-        return CarriedTiles(_fade_trails(alpha, values).reshape(-1, TILE, TILE), trust.reshape(-1, TILE, TILE))
+        return CarriedTiles(_fade_patches(alpha, values).reshape(-1, TILE, TILE), trust.reshape(-1, TILE, TILE))
 
 
-def _fade_trails(alpha: Image, values: Image) -> Image:
-    """Return the last alpha, lowered where a whole patch of it is above the map. Strands of hair are thinner.
+def _fade_patches(alpha: Image, values: Image) -> Image:
+    """Return the last alpha, moved toward the map where a whole patch of it is above it, or below a sure one.
 
-    The network would pass such a patch on from frame to frame, as a trail behind the object.
+    The network would pass such a patch on from frame to frame: as a trail behind the object, or as a hole in a part
+    that the tracker has found late. Strands of hair are thinner, and so are the gaps that the network rightly opens.
     """
-    excess = opencv.subtract(alpha, values)
-    trails = opencv.minimum(opencv.dilate(opencv.erode(excess, _PATCH), _AROUND_PATCH), excess)
-    return opencv.subtract(alpha, np.minimum(trails, _TRAIL_FADE))
+    excess, lack = opencv.subtract(alpha, values), opencv.subtract(values, alpha) * (values >= 256 - _SURE)
+    return opencv.add(opencv.subtract(alpha, _compute_fade(excess, _PATCH)), _compute_fade(lack, _HOLE))
+
+
+def _compute_fade(difference: Image, patch: Image) -> Image:
+    """Return the levels by which a difference shrinks in one frame: only where it holds a patch."""
+    thick = opencv.dilate(opencv.erode(difference, patch), np.pad(patch, 1, "edge"))
+    return np.minimum(opencv.minimum(thick, difference), _FADE)
 
 
 def _to_levels(alpha: NDArray[np.float32]) -> Image:
