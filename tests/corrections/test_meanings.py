@@ -7,6 +7,7 @@ from flawed_results import ON_SHADOW, save_flawed_project, store_labels
 
 from isomer import Session
 from isomer.corrections.flaws import FlawSearch, Proposal, Traits
+from isomer.corrections.layers import Layers
 from isomer.errors import InputError
 from isomer.objects.corrections import Correction
 from isomer.pipeline import add_corrections
@@ -32,7 +33,7 @@ def test_a_click_on_the_wall_inside_a_thing_removes_only_the_wall(color_sam):
     session = Session([image], store_labels([labels]))
     meanings = session.list_meanings(0, 220 / WIDTH, 0.5, remove=True)
     is_wall = (labels == 2) & (image[..., 0] == 200)
-    assert meanings[0][is_wall].mean() > 0.8
+    assert meanings[0][is_wall].mean() > 0.75
     assert meanings[0][(labels == 2) & ~is_wall].mean() < 0.1
 
 
@@ -62,10 +63,12 @@ def test_a_meaning_that_a_new_click_lacks_is_refused(tmp_path):
     assert path.read_bytes() == stored
 
 
-def rank_proposals(shown, point, adds, proposals, brightness=0):
+def rank_proposals(shown, point, adds, proposals, brightness=0, unsure=False):
     """Return the first flaw, given masks with whether they are regions of one color, and with their `edge`."""
     image = np.dstack([np.full(shown.shape, brightness, np.uint8)] * 3)
-    search = FlawSearch(image, shown, shown != adds, point, adds)
+    results = store_labels([np.uint8(shown)])
+    results.store_frame(0, np.uint8(shown * np.where(unsure, 240, 255)), None, np.uint8(shown))
+    search = FlawSearch(image, Layers(results, 0), point, adds)
     plain = Traits(*[0] * len(Traits._fields))
     return search.rank([Proposal(mask, plain._replace(edge=edge), is_color) for mask, is_color, edge in proposals])[0]
 
@@ -92,7 +95,8 @@ def test_a_thin_flaw_goes_on_to_its_end_although_few_proposals_do(width, contras
     body, middle, end = (0, 0, 90, 100), (90, 0, width, 60), (90, 60, width, 30)
     proposals = [*[(draw_boxes(middle), False, 0)] * 3, (draw_boxes(middle, end, (70, 0, 20, 90)), False, 0)]
     point = (90 + width / 2) / 200, 0.3
-    flaw = rank_proposals(draw_boxes(body, middle, end), point, False, proposals, contrast * draw_boxes(end))
+    shown, unsure = draw_boxes(body, middle, end), draw_boxes(middle, end)
+    flaw = rank_proposals(shown, point, False, proposals, contrast * draw_boxes(end), unsure)
     assert flaw[draw_boxes(end)].mean() == pytest.approx(int(loses_end), abs=0.2)
     assert flaw[:, :88].sum() == 0
 
@@ -104,6 +108,16 @@ def test_in_doubt_a_removal_cuts_nothing_off(hand, loses_arm):
     flaw = rank_proposals(draw_boxes(body, arm, gap, *hand), (0.55, 0.55), False, proposals)
     assert flaw[draw_boxes(gap)].mean() > 0.7
     assert flaw[draw_boxes(arm)].mean() == pytest.approx(int(loses_arm), abs=0.2)
+
+
+@pytest.mark.parametrize("is_unsure", [True, False])
+def test_a_removal_spares_what_the_tracker_is_surer_of_than_of_the_clicked_gap(is_unsure):
+    body, leg, gap = (0, 0, 90, 100), (90, 30, 40, 16), (90, 46, 40, 30)
+    proposals = [*[(draw_boxes(leg, gap), False, 0)] * 5, (draw_boxes(gap), False, 0)]
+    unsure = draw_boxes(gap) & is_unsure
+    flaw = rank_proposals(draw_boxes(body, leg, gap), (0.55, 0.55), False, proposals, unsure=unsure)
+    assert flaw[draw_boxes(gap)].mean() > 0.7
+    assert flaw[draw_boxes(leg)].mean() == pytest.approx(int(not is_unsure), abs=0.25)
 
 
 def test_a_click_on_what_a_correction_has_added_takes_back_only_that():

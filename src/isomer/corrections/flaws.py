@@ -2,11 +2,13 @@
 
 One point tells SAM 2 little, and its answers range from a button to the whole background. So it is asked in close-ups
 of several sizes, and the regions of the clicked color are proposals too. The first flaw has the pixels on which the
-plausible proposals agree. `benchmarks/meanings.py` measures that, and fits the weights.
+plausible proposals agree, unless the tracker is much surer of them than of the clicked one. `benchmarks/meanings.py`
+measures that, and fits the weights of the proposals.
 """
 
 import math
 from collections.abc import Iterator, Sequence
+from functools import cached_property
 from typing import NamedTuple
 
 import cv2
@@ -14,12 +16,14 @@ import numpy as np
 from numpy.typing import NDArray
 
 from isomer.corrections.color_evidence import ColorModel, compare_colors, is_gap, measure_edge, raise_contrast
+from isomer.corrections.layers import FAINT, Layers
 from isomer.corrections.parts import RIM, SCRAP, find_scraps, grow, prolong, select_touching, surround
 from isomer.masks import Logits, Mask, Window, find_window, iou, label_mask, touched_regions
 from isomer.media.images.resize import downscale
 from isomer.objects.geometry import (
     Box,
     Point,
+    cell_at,
     coverage,
     depth_in,
     distance_to,
@@ -42,7 +46,10 @@ _MIN_COLOR_AREA = 60  # pixels of a region of one color; less is a blot of some 
 _COLOR_WEIGHT = 0.5  # of the evidence of colors, which one point gives less surely than a corrected flaw
 _USUAL_AREA = 0.001  # of a flaw, as a fraction of the square of the frame's diagonal
 _CENTRAL = 0.8  # depth of a click in a flaw, as a fraction of the largest, from which on it is in the middle
-_PIXEL_WEIGHTS = 0.9, 0.55, -1.5  # of the votes of all proposals, of SAM 2's alone, and of a pixel's remoteness
+_PIXEL_WEIGHTS = 0.65, 0.6, -1.5  # of the votes of all proposals, of SAM 2's alone, and of a pixel's remoteness
+_CERTAINTY_WEIGHTS = -0.35, -0.6  # of the tracker's logit for a pixel, and of its excess over that at the click
+_PRIOR = 1.3  # evidence for a pixel before all witnesses
+_ROUNDING = 0.003  # of a stored map, which limits its logits
 _DISSENT = 0.03  # fraction that is added to the votes on both sides, so that none is certain
 _BLUR = 2  # deviation in pixels of the blur of the votes
 _LEVELS = 0, 3, -2  # evidence that the pixels of the first flaws need, as logits
@@ -89,21 +96,33 @@ class FlawSearch:
 
     Args:
         image: RGB image of the frame, uint8 [H, W, 3].
-        shown: Its mask, bool [h, w].
-        changeable: The pixels that can be part of a flaw; some are within `SPOT` of the point.
+        layers: The frame as the user sees it.
         point: The point.
         adds: Whether it adds, and not removes.
+
+    Attributes:
+        near: The pixels within `SPOT` of the point that can change. Without any, there is nothing to propose.
     """
 
-    def __init__(self, image: NDArray[np.uint8], shown: Mask, changeable: Mask, point: Point, adds: bool) -> None:
-        self._image, self._shown, self._changeable, self._point, self._adds = image, shown, changeable, point, adds
+    def __init__(self, image: NDArray[np.uint8], layers: Layers, point: Point, adds: bool) -> None:
+        self._image, self._point, self._adds = image, point, adds
+        self._shown = shown = layers.main_mask if adds else layers.mask
+        self._changeable = changeable = shown != adds
+        if not (
+            adds or shown[cell_at(point, shown.shape)]
+        ):  # a flaw of the solid mask spares the faint rim of the rest
+            self._changeable = changeable = layers.probability >= FAINT
+        self._certainty = 1 - layers.tracked if adds else layers.tracked  # that a pixel is right as it is
         self._small = downscale(image, (shown.shape[1], shown.shape[0]))
         self._diagonal = math.hypot(*shown.shape)
         self._clicked = draw_points([point], shown.shape, 1)
-        self._near = grow(self._clicked, SPOT) & changeable
+        self.near = grow(self._clicked, SPOT) & changeable
         self._is_hit = bool(changeable[self._clicked].all())
-        self._spot = self._clicked if self._is_hit else self._near
-        self._distances = compare_colors(self._small, self._spot)
+        self._spot = self._clicked if self._is_hit else self.near
+
+    @cached_property
+    def _distances(self) -> NDArray[np.float32]:
+        return compare_colors(self._small, self._spot)
 
     def propose(self, sam: Sam2) -> list[Proposal]:
         """Return SAM 2's proposals in all close-ups, and the regions of the clicked color in the widest."""
@@ -132,7 +151,7 @@ class FlawSearch:
 
         # What is missing has the colors of the object, and what is too much those of the background or of the point.
         part = find_window(inside)
-        like, unlike = [(shown == adds)[part], self._near[part]], (right & (shown != adds))[part]
+        like, unlike = [(shown == adds)[part], self.near[part]], (right & (shown != adds))[part]
         colors = ColorModel(self._small[part], like, unlike).weigh(self._small[part], unlike.shape)
         for logits in answers:
             pixels = np.zeros_like(shown)
@@ -221,8 +240,14 @@ class FlawSearch:
         distances = distance_to(~self._changeable).clip(0, self._diagonal)[part] + RIM
         remoteness = np.log(distances / distances[self._spot[part]].max()).clip(0) * self._is_hit
         witnesses = _to_evidence(blurred / room.clip(0.01)), _to_evidence(of_sam), remoteness
-        return np.asarray(np.tensordot(_PIXEL_WEIGHTS, witnesses, 1), np.float32)
+        return np.asarray(np.tensordot(_PIXEL_WEIGHTS, witnesses, 1) + self._weigh_certainty(part), np.float32)
+
+    def _weigh_certainty(self, part: Window) -> Logits:
+        """Return the tracker's own evidence that pixels are wrong. It is less sure of a gap than of the leg beside it."""
+        logits = _to_evidence(self._certainty[part], _ROUNDING)
+        excess = np.maximum(logits - np.median(logits[self._spot[part]]), 0)
+        return np.asarray(_PRIOR + np.tensordot(_CERTAINTY_WEIGHTS, (logits, excess), 1), np.float32)
 
 
-def _to_evidence(votes: NDArray[np.float32]) -> Logits:
-    return np.log((votes + _DISSENT) / (1 - votes + _DISSENT))
+def _to_evidence(shares: NDArray[np.float32], dissent: float = _DISSENT) -> Logits:
+    return np.log((shares + dissent) / (1 - shares + dissent))

@@ -30,6 +30,7 @@ class Layers:
     Attributes:
         stored_shape: Height and width of the stored map.
         probability: Probability map of all objects, float32 [h, w].
+        tracked: The same, but `show` leaves it alone. Edges hide how sure the tracker was.
         mask: Pixels of all objects.
     """
 
@@ -39,7 +40,8 @@ class Layers:
         self._results, self._position = results, position
         values = (results.maps if has_bystanders else results.main_maps)[position]
         self.stored_shape, self.shape = values.shape, shape or values.shape
-        self.probability: Probability = resize_map(probability_from_uint8(values), *self.shape)
+        self.tracked: Probability = resize_map(probability_from_uint8(values), *self.shape)
+        self.probability = self.tracked
         self.mask: Mask = self.probability >= results.threshold
 
     @property

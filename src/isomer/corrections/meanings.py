@@ -7,8 +7,8 @@ from typing import NamedTuple
 import numpy as np
 
 from isomer.corrections.color_evidence import compare_colors, is_gap
-from isomer.corrections.flaws import SPOT, FlawSearch
-from isomer.corrections.layers import FAINT, SAME_OBJECT, Layers
+from isomer.corrections.flaws import FlawSearch
+from isomer.corrections.layers import SAME_OBJECT, Layers
 from isomer.corrections.object_tracker import WholeObjectTracker
 from isomer.corrections.parts import RIM, grow
 from isomer.masks import Mask, iou, touched_regions
@@ -162,20 +162,15 @@ class Click:
     def _parts(self) -> list[Meaning]:
         """The flaws that the click may mean, the likeliest first."""
         layers = self._layers
-        if self._adds:
-            changeable = ~layers.main_mask
-        else:  # a flaw of the solid mask does not spread along the faint rim of the rest
-            changeable = layers.mask if layers.mask[self._cell] else layers.probability >= FAINT
-        if not (near := grow(self._spot, SPOT) & changeable).any():
+        search = FlawSearch(self._tracker.shot.image(self._position), layers, self._point, self._adds)
+        if not search.near.any():
             return []
-        shown = layers.main_mask if self._adds else layers.mask
-        search = FlawSearch(self._tracker.shot.image(self._position), shown, changeable, self._point, self._adds)
         if flaws := search.rank(search.propose(self._sam)):
             if layers.corrected[self._cell]:  # it most likely takes back what an earlier correction has overdone
-                taken_back = touched_regions(flaws[0] & grow(layers.corrected, RIM), near)
+                taken_back = touched_regions(flaws[0] & grow(layers.corrected, RIM), search.near)
                 flaws.insert(0, taken_back)
             return [Meaning(mask, False) for mask in flaws if mask.any()]
-        return [Meaning(near, False)] if changeable[self._cell] or not self._adds else []
+        return [] if self._adds and layers.main_mask[self._cell] else [Meaning(search.near, False)]
 
 
 def _select_different(meanings: list[Meaning]) -> list[Meaning]:
