@@ -52,7 +52,8 @@ _PRIOR = 1.3  # evidence for a pixel before all witnesses
 _ROUNDING = 0.003  # of a stored map, which limits its logits
 _DISSENT = 0.03  # fraction that is added to the votes on both sides, so that none is certain
 _BLUR = 2  # deviation in pixels of the blur of the votes
-_LEVELS = 0, 3, -2  # evidence that the pixels of the first flaws need, as logits
+_LOW_LEVEL = -2  # evidence, as a logit, that the pixels of a larger flaw than the likely one need
+_LEFT_OUT = 1 / 3, 1 / 2, 2 / 3  # fractions of the likely pixels, the least sure ones, that smaller flaws lack
 _MIN_PIECE = 40  # pixels from which on a piece of an object counts
 _SAME_FLAW = 0.5  # IoU from which on two proposals are one meaning
 _MAX_FLAWS = 5
@@ -201,11 +202,15 @@ class FlawSearch:
         is_color = np.array([proposal.is_color for proposal in proposals])
         evidence = np.full(self._shown.shape, -np.inf, np.float32)
         evidence[part] = self._weigh_pixels(masks, odds, is_color, part)
-        likely, fewer, more = (touched_regions((evidence > each) & self._changeable, self._spot) for each in _LEVELS)
+
+        def select(level: float) -> Mask:
+            return touched_regions((evidence >= level) & self._changeable, self._spot)
+
+        likely, more = select(0), select(_LOW_LEVEL)
+        smaller = [select(level) for level in np.quantile(evidence[likely], _LEFT_OUT)] if likely.any() else []
         # Few proposals reach the ends of a post. But the gap between two stems ends where they meet.
         likely |= touched_regions(more & prolong(likely) & (self._distances < _END_TOLERANCE), likely)
-        if self._severs(likely) and not self._severs(fewer):
-            likely, fewer = fewer, likely
+        cautious = [mask for mask in smaller if not self._severs(mask)] if self._severs(likely) else []
 
         pixels = masks.reshape(len(masks), -1)
         common, areas = pixels @ pixels.T, pixels.sum(1)
@@ -215,7 +220,7 @@ class FlawSearch:
         of_color = [proposals[number].mask for number in np.argsort(-odds, kind="stable") if is_color[number]]
 
         flaws: list[Mask] = []
-        for mask in likely, fewer, more, *of_color[:1], *ranked:
+        for mask in *cautious[:1], likely, *smaller[-1:], more, *of_color[:1], *ranked:
             if len(flaws) < _MAX_FLAWS and mask.any() and all(iou(mask, other) < _SAME_FLAW for other in flaws):
                 flaws.append(mask)
         return flaws
@@ -243,7 +248,7 @@ class FlawSearch:
         return np.asarray(np.tensordot(_PIXEL_WEIGHTS, witnesses, 1) + self._weigh_certainty(part), np.float32)
 
     def _weigh_certainty(self, part: Window) -> Logits:
-        """Return the tracker's own evidence that pixels are wrong. It is less sure of a gap than of the leg beside it."""
+        """Return the tracker's evidence that pixels are wrong. It is less sure of a gap than of the leg beside it."""
         logits = _to_evidence(self._certainty[part], _ROUNDING)
         excess = np.maximum(logits - np.median(logits[self._spot[part]]), 0)
         return np.asarray(_PRIOR + np.tensordot(_CERTAINTY_WEIGHTS, (logits, excess), 1), np.float32)
