@@ -250,7 +250,8 @@ class FlawSearch:
     def _weigh_certainty(self, part: Window) -> Logits:
         """Return the tracker's evidence that pixels are wrong. It is less sure of a gap than of the leg beside it."""
         logits = _to_evidence(self._certainty[part], _ROUNDING)
-        excess = np.maximum(logits - np.median(logits[self._spot[part]]), 0)
+        clicked = np.median(logits[self._spot[part]])
+        excess = np.maximum(logits - clicked, 0) * (clicked > 0)  # a faint rim tells nothing about its solid middle
         return np.asarray(_PRIOR + np.tensordot(_CERTAINTY_WEIGHTS, (logits, excess), 1), np.float32)
 
 
