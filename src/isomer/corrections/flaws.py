@@ -108,11 +108,9 @@ class FlawSearch:
     def __init__(self, image: NDArray[np.uint8], layers: Layers, point: Point, adds: bool) -> None:
         self._image, self._point, self._adds = image, point, adds
         self._shown = shown = layers.main_mask if adds else layers.mask
-        self._changeable = changeable = shown != adds
-        if not (
-            adds or shown[cell_at(point, shown.shape)]
-        ):  # a flaw of the solid mask spares the faint rim of the rest
-            self._changeable = changeable = layers.probability >= FAINT
+        # A flaw of the solid mask does not spread along the faint rim of the rest.
+        removes_faint = not adds and not shown[cell_at(point, shown.shape)]
+        self._changeable = changeable = layers.probability >= FAINT if removes_faint else shown != adds
         self._certainty = 1 - layers.tracked if adds else layers.tracked  # that a pixel is right as it is
         self._small = downscale(image, (shown.shape[1], shown.shape[0]))
         self._diagonal = math.hypot(*shown.shape)
@@ -123,6 +121,7 @@ class FlawSearch:
 
     @cached_property
     def _distances(self) -> NDArray[np.float32]:
+        """How far the color of each pixel is from the clicked one."""
         return compare_colors(self._small, self._spot)
 
     def propose(self, sam: Sam2) -> list[Proposal]:

@@ -134,7 +134,7 @@ class FlawFollower:
             if is_repeated(trail.image, image := mark.read_image(position)):
                 frame = replace(last, position=position) if last else self._repeat_mark(position, trail)
             else:
-                frame, trail = self._visit(position, self._carry(trail, image), misses > 0, may_end)
+                frame, trail = self._visit(position, self._carry(trail, image), was_gone=misses > 0, may_end=may_end)
                 # Invisible traces do not count: they lie beside every outline, so following would never end.
                 misses = 0 if frame.is_found or frame.is_visible else misses + 1
                 doubts = 0 if frame.is_recognized else doubts + frame.mends
