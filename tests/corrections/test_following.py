@@ -8,7 +8,6 @@ from drawn_objects import BLUE, HEIGHT, RED, WIDTH, MovingBox, render_boxes
 from flawed_results import store_labels
 
 from isomer import Session
-from isomer.corrections.parts import find_holes
 from isomer.media.annotations.rle import encode_rle
 from isomer.objects.corrections import Correction, Stroke
 
@@ -116,13 +115,6 @@ def test_an_earlier_mark_on_a_twin_at_rest_does_not_draw_the_following_away():
     session.add(Correction(5, brush=Stroke(((275 / WIDTH, 145 / HEIGHT),), 37 / HEIGHT, erase=True)))
     session.add(remove(0, 95, 35))
     assert list_frames_with(session, np.equal(truth, 3)) == []
-
-
-@pytest.mark.parametrize(("width", "is_closed"), [(3, True), (14, False)], ids=["slit", "gap"])
-def test_only_a_narrow_slit_between_an_added_part_and_its_object_is_a_hole(width, is_closed):
-    columns = np.tile(np.arange(80), (40, 1))
-    body, part = columns < 30, columns >= 30 + width
-    assert find_holes(part, body)[~(body | part)].mean() == int(is_closed)
 
 
 def test_frames_that_only_lose_a_trace_are_not_listed():

@@ -75,8 +75,7 @@ def find_scraps(rest: Mask, beside: Mask, max_area: float) -> Mask:
 
 
 def find_holes(part: Mask, mask: Mask) -> Mask:
-    """Return the small holes and the narrow slits that a part has, alone or with the mask to which it is added."""
+    """Return the small holes and the narrow notches that a part has, alone or with the mask to which it is added."""
     united = part | mask
-    closed = cv2.morphologyEx(united.view(np.uint8), cv2.MORPH_CLOSE, create_disc(2 * RIM)) > 0
-    slits = closed & ~united & grow(part, 4 * RIM)
-    return slits | find_scraps(~(slits | united), part, SCRAP * np.count_nonzero(part))
+    closed = cv2.morphologyEx(part.view(np.uint8), cv2.MORPH_CLOSE, create_disc(2 * RIM)) > 0
+    return (closed & ~united) | find_scraps(~(closed | united), part, SCRAP * np.count_nonzero(part))
