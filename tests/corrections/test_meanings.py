@@ -33,7 +33,7 @@ def test_a_click_on_the_wall_inside_a_thing_removes_only_the_wall(color_sam):
     session = Session([image], store_labels([labels]))
     meanings = session.list_meanings(0, 220 / WIDTH, 0.5, remove=True)
     is_wall = (labels == 2) & (image[..., 0] == 200)
-    assert meanings[0][is_wall].mean() > 0.75
+    assert meanings[0][is_wall].mean() > 0.8
     assert meanings[0][(labels == 2) & ~is_wall].mean() < 0.1
 
 
@@ -67,7 +67,7 @@ def rank_proposals(shown, point, adds, proposals, brightness=0, unsure=False):
     """Return the first flaw, given masks with whether they are regions of one color, and with their `edge`."""
     image = np.dstack([np.full(shown.shape, brightness, np.uint8)] * 3)
     results = store_labels([np.uint8(shown)])
-    results.store_frame(0, np.uint8(shown * np.where(unsure, 240, 255)), None, np.uint8(shown))
+    results.store_frame(0, np.uint8(shown * np.where(unsure, 180, 255)), None, np.uint8(shown))
     search = FlawSearch(image, Layers(results, 0), point, adds)
     plain = Traits(*[0] * len(Traits._fields))
     return search.rank([Proposal(mask, plain._replace(edge=edge), is_color) for mask, is_color, edge in proposals])[0]
@@ -95,8 +95,7 @@ def test_a_thin_flaw_goes_on_to_its_end_although_few_proposals_do(width, contras
     body, middle, end = (0, 0, 90, 100), (90, 0, width, 60), (90, 60, width, 30)
     proposals = [*[(draw_boxes(middle), False, 0)] * 3, (draw_boxes(middle, end, (70, 0, 20, 90)), False, 0)]
     point = (90 + width / 2) / 200, 0.3
-    shown, unsure = draw_boxes(body, middle, end), draw_boxes(middle, end)
-    flaw = rank_proposals(shown, point, False, proposals, contrast * draw_boxes(end), unsure)
+    flaw = rank_proposals(draw_boxes(body, middle, end), point, False, proposals, contrast * draw_boxes(end))
     assert flaw[draw_boxes(end)].mean() == pytest.approx(int(loses_end), abs=0.2)
     assert flaw[:, :88].sum() == 0
 

@@ -46,9 +46,9 @@ _MIN_COLOR_AREA = 60  # pixels of a region of one color; less is a blot of some 
 _COLOR_WEIGHT = 0.5  # of the evidence of colors, which one point gives less surely than a corrected flaw
 _USUAL_AREA = 0.001  # of a flaw, as a fraction of the square of the frame's diagonal
 _CENTRAL = 0.8  # depth of a click in a flaw, as a fraction of the largest, from which on it is in the middle
-_PIXEL_WEIGHTS = 0.65, 0.6, -1.5  # of the votes of all proposals, of SAM 2's alone, and of a pixel's remoteness
-_CERTAINTY_WEIGHTS = -0.35, -0.6  # of the tracker's logit for a pixel, and of its excess over that at the click
-_PRIOR = 1.3  # evidence for a pixel before all witnesses
+_PIXEL_WEIGHTS = 0.9, 0.55, -1.5  # of the votes of all proposals, of SAM 2's alone, and of a pixel's remoteness
+_TRACKER_WEIGHTS = 0.35, -0.6  # of the tracker's doubt of a pixel, and of how much surer it is than at the click
+_NO_DOUBT = 3.7  # logit from which on it has none. It is just as sure where it has missed a whole arm
 _ROUNDING = 0.003  # of a stored map, which limits its logits
 _DISSENT = 0.03  # fraction that is added to the votes on both sides, so that none is certain
 _BLUR = 2  # deviation in pixels of the blur of the votes
@@ -251,7 +251,8 @@ class FlawSearch:
         logits = _to_evidence(self._certainty[part], _ROUNDING)
         clicked = np.median(logits[self._spot[part]])
         excess = np.maximum(logits - clicked, 0) * (clicked > 0)  # a faint rim tells nothing about its solid middle
-        return np.asarray(_PRIOR + np.tensordot(_CERTAINTY_WEIGHTS, (logits, excess), 1), np.float32)
+        doubt = np.maximum(_NO_DOUBT - logits, 0)
+        return np.asarray(np.tensordot(_TRACKER_WEIGHTS, (doubt, excess), 1), np.float32)
 
 
 def _to_evidence(shares: NDArray[np.float32], dissent: float = _DISSENT) -> Logits:
