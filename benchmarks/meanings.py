@@ -71,11 +71,10 @@ def open_video(video: Path, first_run: Path) -> Iterator[Workspace]:
         first_run.parent.mkdir(parents=True, exist_ok=True)
         with create_results(frames, options) as results:
             results.save(first_run)
-    with (
-        Results.open(first_run) as results,
-        closing(Workspace(frames, results, options.preset_values, Runtime())) as it,
-    ):
-        yield it
+    with Results.open(first_run) as results:
+        workspace = Workspace(frames, results, options.preset_values, Runtime())
+        with closing(workspace):
+            yield workspace
 
 
 def to_map(values: np.ndarray, shown: Mask) -> np.ndarray:
