@@ -88,6 +88,15 @@ def test_a_frame_with_a_box_gets_a_later_correction_of_what_the_box_has_only_rep
     assert list_frames_with(session, thing) == []
 
 
+def test_what_a_click_has_taken_by_mistake_comes_back_in_its_own_frame_too():
+    session, thing = open_session(MovingBox(BLUE, (40, 40), lambda n: (150 + 3 * n, 80)), [True] * 5)
+    session.add(remove(2, 176, 100))
+    assert list_frames_with(session, thing) == []
+    session.add(Correction(0, add=((160 / WIDTH, 90 / HEIGHT),)))
+    assert all(mask[pixels].mean() > 0.9 for mask, pixels in zip(session.masks(), thing, strict=True))
+    assert not session.mask(2)[100, 176]
+
+
 def test_a_thing_that_comes_in_front_of_an_erased_one_stays():
     speck, passing = MovingBox(BLUE, (24, 24), lambda n: (200, 80)), MovingBox(RED, (60, 60), lambda n: (180, 60))
     passing.position = lambda n: (180, 60) if n == 2 else None

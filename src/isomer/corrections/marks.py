@@ -15,18 +15,19 @@ _INSIDE, _OUTSIDE = 1, -1
 def spare_marks(patch: Patch, results: Results, position: int, is_followed: bool) -> Patch:
     """Return a patch without what contradicts the points and strokes in its frame.
 
-    One that `is_followed` there from another frame also spares all else that the user has seen corrected there.
+    One that `is_followed` there from another frame also spares what a painted mask has changed. But what a click or a
+    box has changed is a guess: if that stayed in its frame alone, it would flash.
     """
     shape = patch.added.shape
     marks = np.zeros(shape, np.int8)
     for number, correction in enumerate(results.corrections, start=1):
         if correction.frame != results.frame_times[position].index:
             continue
-        is_binding = correction.brush or (is_followed and correction.changes_frame)
+        is_binding = correction.brush or (is_followed and correction.mask)
         if is_binding and (earlier := results.read_patch(number, position)):
             for plane, mark in (earlier.added, _INSIDE), (earlier.removed, _OUTSIDE):
                 changed = resize_labels(plane, shape) > 127
-                if mark == _INSIDE and not correction.brush:  # the patch also covers a seam, or all of a boxed object
+                if mark == _INSIDE and correction.mask:  # the patch also covers a seam
                     changed &= ~Layers(results.at_step(number - 1), position, shape).main_mask
                 # A mask also shifts the outlines that it only repeats.
                 marks[remove_thin(changed, 3) if correction.mask else changed] = mark
