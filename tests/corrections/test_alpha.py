@@ -83,3 +83,31 @@ def test_an_added_part_leaves_no_hole_where_the_mask_had_faded_toward_it():
         add_flaw(results, 0, missing)
         assert results.maps[0][70:120, :210].min() > 240
         assert not results.maps[0][:50].any()
+
+
+@pytest.mark.parametrize(("width", "is_closed"), [(4, True), (16, False)], ids=["pinhole", "gap"])
+def test_an_added_part_leaves_a_gap_between_itself_and_its_object_but_no_pinhole(width, is_closed):
+    body, missing = np.zeros((2, 192, 256), bool)
+    body[40:150, 20:100] = missing[40:150, 100:220] = True
+    missing[80:110, 100 : 100 + width] = False
+    with store_labels([np.uint8(body)]) as results:
+        add_flaw(results, 0, missing)
+        assert (results.maps[0][95, 100 + width // 2] > 127) == is_closed
+
+
+def test_a_spot_of_fur_does_not_make_all_of_a_long_added_part_soft():
+    true = np.zeros((192, 512), bool)
+    true[:, :128] = true[64:128] = True
+    image = np.uint8(np.where(true[..., None], (40, 50, 60), (200, 220, 240)))
+    shown = true & (np.arange(512) < 128)
+
+    def read_alpha(fur):
+        hair, results, labels = np.zeros((24, 64), np.uint8), Results(), [shown.view(np.uint8)]
+        hair[7:17, 15] = fur
+        results.append(FrameTime(0, 0.0), shown * np.uint8(255), hair=hair)
+        results.set_objects(VideoObjects(objects_in(labels, results.frame_times), results.frame_times, labels), [])
+        add_flaw(results, 0, true & ~shown)
+        [frame] = read_results([Frame(0, image, 0.0, "")], results, VideoOptions())
+        return frame.alpha_values()[:, 300:].astype(int)
+
+    assert np.abs(read_alpha(fur=250) - read_alpha(fur=0)).max() < 20

@@ -6,7 +6,7 @@ import cv2
 import numpy as np
 
 from isomer.corrections.layers import FAINT, Layers
-from isomer.corrections.parts import MAX_GAP, RIM, SCRAP, find_scraps, grow
+from isomer.corrections.parts import MAX_GAP, RIM, SCRAP, find_pinholes, find_scraps, grow
 from isomer.corrections.target import Change, Target
 from isomer.flow.warp import resize_map
 from isomer.masks import Mask, Probability, label_mask, probability_to_uint8, touched_regions
@@ -37,6 +37,7 @@ def draw_target(layers: Layers, target: Target) -> Patch:
 def draw_flaw(layers: Layers, target: Target, flaw: Mask) -> Patch:
     """Return the patch that adds or removes the pixels of a flaw in a frame."""
     if target.change is Change.ADD:
+        flaw = flaw | find_pinholes(flaw, layers.main_mask)
         added = soften(flaw | _find_seam(layers, flaw))
         added = np.maximum(added, _SURE * flaw)  # a blur would leave a thin thing unsure
         return create_patch(layers, added=added, object_id=target.object_id)

@@ -74,6 +74,12 @@ def find_scraps(rest: Mask, beside: Mask, max_area: float) -> Mask:
     return np.asarray(attached & (np.bincount(regions.ravel()) < max_area)[regions])
 
 
+def find_pinholes(part: Mask, mask: Mask) -> Mask:
+    """Return the small, narrow holes that an added part leaves, alone or with its mask. They would come and go."""
+    holes = find_scraps(~(part | mask), part, SCRAP * np.count_nonzero(part))
+    return holes & ~touched_regions(holes, ~grow(part | mask, 2 * RIM))
+
+
 def find_holes(part: Mask, mask: Mask) -> Mask:
     """Return the small holes and the narrow notches that a part has, alone or with the mask to which it is added."""
     united = part | mask

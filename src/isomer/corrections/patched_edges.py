@@ -16,7 +16,7 @@ from isomer.corrections.parts import grow
 from isomer.edges.edge_refiner import EdgeRefiner, RefineEdges
 from isomer.flow import ANCHOR_INTERVAL
 from isomer.flow.warp import resize_map
-from isomer.masks import Mask, create_disc, probability_from_uint8
+from isomer.masks import Mask, create_disc, probability_from_uint8, touched_regions
 from isomer.media import SegmentedFrame
 from isomer.media.images.decoded import Image
 from isomer.media.labels import extend_labels, resize_labels
@@ -31,6 +31,8 @@ _NEAR, _FAR = 6, 12  # distances from a patch, in pixels of the map, between whi
 _THIN = 2  # pixels of the map from an outline, beyond which the edge network has no say in a patch
 _FRINGE = 6  # the same in fur, whose strands reach further
 _FUR = 80  # value of a map of hair from which on an added part is as soft as the network draws it
+_HAIR_REACH = 12  # cells of that map, over which an answer holds for what is added beside it
+_OPAQUE = 250  # alpha times 255
 _MIN_PEAK = 64  # alpha times 255 that a thin thing needs somewhere across it to be made opaque
 _RIM_VALUE = np.float32(100)  # of a patch, below which its edges fade
 _INVISIBLE = 12  # alpha times 255 up to which a removed point is gone
@@ -111,9 +113,7 @@ class PatchedEdges:
         # Beside a thin thing, the network takes bits of the background for hair.
         is_bare = raised & (changes.flaws > 0) & (changes.wholes <= 127) & ~is_fur
         may_rise = _fall_off(is_bare, _NEAR, _FAR) * np.minimum(changes.flaws / _RIM_VALUE, 1)
-        # The first run has faded out toward what was missing, even where the map had not.
-        seam = _fall_off(raised & is_flaw, 2 * _FAR, 3 * _FAR) * np.clip(depth_in(shown) / _THIN - 1, 0, 1)
-        may_rise = np.maximum(may_rise, seam)
+        may_rise = np.maximum(may_rise, _weigh_seam(alpha, shown, raised & is_flaw, is_fur))
         may_rise = resize_map(np.maximum(may_rise, _fall_off(raised & ~is_bare, _NEAR, _FAR)), *alpha.shape)
         may_fall = resize_map(_fall_off(lowered, _NEAR, _FAR), *alpha.shape)
         return np.asarray(np.rint(alpha + np.where(change > 0, may_rise, may_fall) * change), np.uint8)
@@ -154,11 +154,23 @@ class _Changes:
 
 
 def _extend_hair(hair: Image, objects: Mask, added: Mask) -> Image:
-    """Return a map of hair in which added pixels have the answer of the nearest object, as they have none."""
+    """Return a map of hair in which added pixels have the answer of the objects, as they have none.
+
+    That is the nearest one, and further away their mean: one unsure cell must not give a whole sleeve fur.
+    """
     on_objects, beside = (resize_labels(mask.view(np.uint8), hair.shape) for mask in (objects, grow(added, _FAR)))
     if not on_objects.any():
         return hair
-    return np.where(beside, extend_labels(np.maximum(hair, 1) * on_objects), hair)
+    nearest, mean = extend_labels(np.maximum(hair, 1) * on_objects), np.average(hair, weights=on_objects)
+    extended = mean + (nearest - mean) * _fall_off(on_objects > 0, 0, _HAIR_REACH)
+    return np.asarray(np.where(beside, np.rint(extended), hair), np.uint8)
+
+
+def _weigh_seam(alpha: Image, mask: Mask, added: Mask, is_fur: Mask) -> NDArray[np.float32]:
+    """Return 1 inside a mask where the first run has faded out toward an added part, even if the map had not."""
+    inside = np.clip(depth_in(mask) / _THIN - 1, 0, 1)
+    is_faded = (cv2.resize(alpha, mask.shape[::-1], interpolation=cv2.INTER_AREA) < _OPAQUE) & (inside == 1) & ~is_fur
+    return _fall_off(added | touched_regions(is_faded, added), _FAR, 2 * _FAR) * inside
 
 
 def _obey(alpha: Image, mask: Mask, added: Mask, is_fur: Mask, removed: Mask) -> NDArray[np.float32]:
