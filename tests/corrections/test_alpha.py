@@ -98,7 +98,8 @@ def test_an_added_part_leaves_a_gap_between_itself_and_its_object_but_no_pinhole
 def test_a_spot_of_fur_does_not_make_all_of_a_long_added_part_soft():
     true = np.zeros((192, 512), bool)
     true[:, :128] = true[64:128] = True
-    image = np.uint8(np.where(true[..., None], (40, 50, 60), (200, 220, 240)))
+    blurred = cv2.GaussianBlur(np.float32(true), (0, 0), 5)[..., None]
+    image = np.uint8(blurred * (40, 50, 60) + (1 - blurred) * (200, 220, 240))
     shown = true & (np.arange(512) < 128)
 
     def read_alpha(fur):
