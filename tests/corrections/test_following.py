@@ -10,6 +10,8 @@ from flawed_results import store_labels
 from isomer import Session
 from isomer.media.annotations.rle import encode_rle
 from isomer.objects.corrections import Correction, Stroke
+from isomer.options import VideoOptions
+from isomer.pipeline.outputs import read_results
 
 BODY = MovingBox(RED, (60, 100), lambda n: (20, 10 + 3 * n))  # a repeated frame would just get the last patch
 
@@ -41,16 +43,21 @@ def doubt_all_answers(color_sam):
     color_sam.decode_batch = doubt
 
 
-@pytest.mark.parametrize("blind", [{2}, {1, 2, 3, 4}])
-def test_frames_in_which_the_tracker_misses_a_flaw_get_it_from_both_sides(color_sam, blind):
+def make_blind(color_sam, blind):
+    """Let the tracker find nothing in some of its next calls, which count from 1."""
     calls = count(1)
 
     def miss(features, points, decode=color_sam.decode_batch):
         is_visible = next(calls) not in blind
         return [[each._replace(is_visible=is_visible) for each in answer] for answer in decode(features, points)]
 
-    session, thing = open_session(MovingBox(BLUE, (24, 24), lambda n: (150 + 6 * n, 80)), [True] * 7)
     color_sam.decode_batch = miss
+
+
+@pytest.mark.parametrize("blind", [{2}, {1, 2, 3, 4}])
+def test_frames_in_which_the_tracker_misses_a_flaw_get_it_from_both_sides(color_sam, blind):
+    session, thing = open_session(MovingBox(BLUE, (24, 24), lambda n: (150 + 6 * n, 80)), [True] * 7)
+    make_blind(color_sam, blind)
     session.add(remove(0, 162, 92))
     assert list_frames_with(session, thing) == []
 
@@ -89,12 +96,25 @@ def test_a_frame_with_a_box_gets_a_later_correction_of_what_the_box_has_only_rep
 
 
 def test_what_a_click_has_taken_by_mistake_comes_back_in_its_own_frame_too():
-    session, thing = open_session(MovingBox(BLUE, (40, 40), lambda n: (150 + 3 * n, 80)), [True] * 5)
+    box = MovingBox(BLUE, (40, 40), lambda n: (150 + 3 * n, 80))
+    session, thing = open_session(box, [True] * 5)
     session.add(remove(2, 176, 100))
     assert list_frames_with(session, thing) == []
     session.add(Correction(0, add=((160 / WIDTH, 90 / HEIGHT),)))
     assert all(mask[pixels].mean() > 0.9 for mask, pixels in zip(session.masks(), thing, strict=True))
     assert not session.mask(2)[100, 176]
+    frames = [frame for frame, _ in render_boxes([BODY, box], 5)]
+    alpha = [frame.alpha_values() for frame in read_results(frames, session.results, VideoOptions())]
+    assert alpha[2][thing[2]].mean() > 200
+
+
+def test_a_click_that_undoes_another_leaves_no_gap_where_the_tracker_misses_the_thing(color_sam):
+    session, thing = open_session(MovingBox(BLUE, (24, 24), lambda n: (150 + 6 * n, 80)), [True] * 7)
+    session.add(remove(6, 198, 92))
+    assert list_frames_with(session, thing) == []
+    session.add(Correction(0, add=((162 / WIDTH, 92 / HEIGHT),)))
+    make_blind(color_sam, {2, 4})
+    assert list_frames_with(session, thing) == [*range(7)]
 
 
 def test_a_thing_that_comes_in_front_of_an_erased_one_stays():

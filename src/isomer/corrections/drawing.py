@@ -37,8 +37,8 @@ def draw_target(layers: Layers, target: Target) -> Patch:
 def draw_flaw(layers: Layers, target: Target, flaw: Mask) -> Patch:
     """Return the patch that adds or removes the pixels of a flaw in a frame."""
     if target.change is Change.ADD:
-        flaw = flaw | find_pinholes(flaw, layers.main_mask)
-        added = soften(flaw | _find_seam(layers, flaw))
+        part = flaw | _find_seam(layers, flaw)
+        added = soften(part | find_pinholes(part, layers.main_mask))
         added = np.maximum(added, _SURE * flaw)  # a blur would leave a thin thing unsure
         return create_patch(layers, added=added, object_id=target.object_id)
     scraps = find_scraps(layers.mask_of(layers.find_owner(flaw)) & ~flaw, flaw, SCRAP * np.count_nonzero(flaw))

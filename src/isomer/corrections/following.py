@@ -31,6 +31,7 @@ _MIN_GROWTH, _MAX_GROWTH = 0.1, 4.0  # area of a flaw, as a multiple of that in 
 _MIN_AREA = 40  # pixels from which on a flaw counts, however large it was there
 _MIN_VISIBLE = 9  # pixels of a flaw from which on mending it can be seen
 _SAME_SHAPE = 0.5  # IoU with the thing from which on a stroke keeps its shape
+_UNDONE = 0.7  # IoU with what earlier corrections have changed at its place, from which on a mark takes that back
 _MAX_DOUBTS = 3  # frames in a row with a flaw that is not recognized, at which it has ended
 _PATIENCE = 5  # frames in a row without the flaw at which it has ended
 _MAX_WAITING = 24  # frames in doubt that are kept, if following goes on regardless
@@ -43,6 +44,10 @@ class StoredFrame(NamedTuple):
     changeable: Mask  # pixels that can be part of the flaw
     conspicuous: Mask  # those of them whose change would be seen
     corrected: Mask  # pixels that earlier corrections have changed
+
+    def find_corrected(self, place: Mask) -> Mask:
+        """Return the regions at a place that earlier corrections have changed, and that can change back."""
+        return touched_regions(self.corrected & self.changeable, place)
 
 
 class Finding(NamedTuple):
@@ -116,6 +121,7 @@ class FlawFollower:
         self._reach, self._area = REACH * mark.diagonal, int(np.count_nonzero(mark.flaw))
         self._rigid = RigidShape(mark.image, mark.flaw, round(self._reach)) if keeps_shape else None
         self._flow = DISFlow("fast", short_side=256)
+        self._undoes = not uncovers and iou(read_stored(mark.position).find_corrected(mark.flaw), mark.flaw) > _UNDONE
 
     def follow(self, positions: range, is_patient: bool) -> Iterator[Finding]:
         """Yield the flaw of each frame.
@@ -230,6 +236,8 @@ class FlawFollower:
         for frame in reversed(waiting):
             trail = self._carry(trail, frame.arrival.image)
             place = frame.arrival.place | trail.place
+            if self._undoes:  # the earlier correction knows best where its mistake is
+                frame.flaw = frame.flaw | frame.stored.find_corrected(grow(place, self._reach))
             if frame.shape is not None or coverage(frame.flaw | ~frame.stored.changeable, place) > _MIN_MENDED:
                 continue
             if not self._uncovers:
@@ -270,7 +278,7 @@ class FlawFollower:
         flaw = touching & grow(place, self._reach)
         if self._mark.adds:
             is_object = logits - frame.known > _RECOGNIZED
-            flaw &= ~self._mark.find_detached(flaw, stored.mask, is_object)
+            flaw &= ~self._mark.find_detached(flaw, stored.mask | stored.corrected, is_object)
             flaw |= find_holes(flaw, stored.mask) & is_object  # a fold has colors that the marked frame may lack
         area, core = np.count_nonzero(flaw), np.count_nonzero(flaw & (evidence > _SURE))
         is_sure = core >= max(min(_MIN_GROWTH * self._area, _MIN_AREA), _MIN_SHARE * area) and colors[flaw].mean() > 0

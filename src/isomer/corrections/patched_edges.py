@@ -83,7 +83,7 @@ class PatchedEdges:
             alpha = np.maximum(alpha, _enlarge(np.minimum(changes.shapes, after), alpha.shape))
         for number, correction in marks.items():
             if number in patches:
-                alpha = _keep_points(alpha, correction, patches[number], shown)
+                alpha = _keep_points(alpha, correction, _limit(patches[number], after), shown)
         for correction in painted:
             alpha = paint_alpha(alpha, correction, shown)
         matte = Matte(alpha, after, _find_far(segmented, alpha))
@@ -188,6 +188,12 @@ def _obey(alpha: Image, mask: Mask, added: Mask, is_fur: Mask, removed: Mask) ->
         solid += cv2.resize(_fall_off(added & mask, 1, 3), size) * (opaque - solid)
     is_gone = _fall_off(removed, 0, 2) * (1 - _fall_off(mask, _THIN / 2, 2 * _THIN))
     return np.asarray(solid * (1 - cv2.resize(is_gone, size)), np.float32)
+
+
+def _limit(patch: Patch, after: Image) -> Patch:
+    """Return what later corrections have left of a patch, given the map after them."""
+    values = cv2.resize(after, patch.added.shape[::-1])
+    return patch._replace(added=np.minimum(patch.added, values), removed=np.minimum(patch.removed, 255 - values))
 
 
 def _keep_points(alpha: Image, correction: Correction, patch: Patch, shown: Mask) -> Image:
