@@ -57,8 +57,8 @@ def test_an_object_that_is_small_and_unsure_all_over_stays() -> None:
     np.testing.assert_array_equal(alpha, draw_body(bird, level=0))
 
 
-@pytest.mark.parametrize(("hair", "length"), [(0, 1), (255, 20)])
-def test_a_streak_fades_beyond_the_map_and_later_in_hair(hair: int, length: int) -> None:
+@pytest.mark.parametrize(("hair", "length"), [(0, 1), (80, 1), (255, 16)])
+def test_a_streak_fades_beyond_the_map_and_later_in_sure_hair(hair: int, length: int) -> None:
     rough = draw_body((np.s_[60:300, 200:210], 70), (np.s_[60:300, 210:230], 30))  # a trace, and a glow around it
     alpha = draw_body((np.s_[100:104, 200:300], 255)) * np.float32(1.2 / 255) - np.float32(0.1)
     before, slope = alpha.copy(), np.ones_like(alpha)

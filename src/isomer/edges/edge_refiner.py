@@ -45,7 +45,7 @@ _MIN_HAIR = 128  # value of the map of hair from which on an outline gets the fi
 _LOOSE, _MIN_LOOSE = np.ones((25, 25), np.uint8), 0.25  # cells around loose hair, and their soft fraction
 _PART_STEP = 32  # the part of a frame that has this grid moves by so many cells, so that its tiles can rest
 _HAIR_GAIN = 1.25  # of the map of hair, which is timid at the tips of strands
-_SMOOTH_HAIR = 0.56  # fraction of that map for the first grid; with all of it, smooth hair and short fur get a haze
+_SMOOTH_HAIR = 0.66  # fraction of that map for the first grid; with all of it, smooth hair and short fur get a haze
 
 type RefineEdges = Callable[[Frame, Image, Image | None], SegmentedFrame]
 """Takes the next frame of a video, its map and its map of hair."""

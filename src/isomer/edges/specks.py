@@ -18,9 +18,10 @@ from isomer.media.images.tiles import max_pool
 # Value from which on the map has a trace of the object, as it has in loose hair and in motion blur. Fainter values
 # lie all around a widened map, and would let the lines of the background through.
 _TRACE = 64
-_REACH, _HAIR_REACH = 1.5, 20  # cells beyond that trace at which alpha has to be 0, without hair and in it
+# Cells beyond that trace at which alpha has to be 0, by the map of hair. Only what is surely hair has loose strands.
+_HAIR, _REACH = (80, 105, 135), (1.5, 4, 16)
 _FADE = 0.7  # last fraction of that distance, in which the limit of alpha falls from 1 to 0
-_FALL = 1 / (_FADE * np.linspace(_REACH, _HAIR_REACH, 256, dtype=np.float32))  # of the limit per cell, by hair
+_FALL = (1 / (_FADE * np.interp(range(256), _HAIR, _REACH))).astype(np.float32)  # of the limit per cell, by hair
 _VISIBLE = 51  # alpha times 255 from which on a cell connects its neighbors
 _SURE = 230  # value of the map from which on a cell counts as found
 _LIKELY = 200  # the same where alpha is sure; the edge network sharpens any contrast, so that alone shows nothing
