@@ -8,10 +8,9 @@ from numpy.typing import NDArray
 
 from isomer.corrections.parts import grow
 from isomer.masks import Logits, Mask
+from isomer.media.images.histograms import Bins, compare_shares, find_bins
 from isomer.objects.geometry import coverage
 
-_LEVELS = 16  # of each channel in a histogram
-_UNSEEN = 2e-4  # share that a color gets although no pixel has it
 _EDGE = 40  # distance of two RGB colors from which on they are clearly different
 _SAME_COLOR = 7  # distance in CIELAB up to which two colors are one
 _AROUND, _MIN_AROUND = 8, 0.3  # pixels around a thing, and the fraction of them that a gap's color has
@@ -29,9 +28,7 @@ class ColorModel:
     """
 
     def __init__(self, image: NDArray[np.uint8], samples: Sequence[Mask], others: Mask) -> None:
-        bins = _find_bins(image, others.shape)
-        shares = np.mean([_count(bins[sample]) for sample in samples], axis=0)
-        self._log_ratios = np.log(shares / _count(bins[others])).astype(np.float32)
+        self._log_ratios = compare_shares(_find_bins(image, others.shape), samples, others)
 
     def weigh(self, image: NDArray[np.uint8], shape: tuple[int, ...]) -> Logits:
         """Return the evidence that each pixel of an image belongs to the flaw, to be added to logits of some shape."""
@@ -77,15 +74,5 @@ def _average_near(image: NDArray[np.uint8], pixels: Mask) -> NDArray[np.float32]
     return np.asarray(sums / np.maximum(total, 1e-4)[..., None], np.float32)
 
 
-def _find_bins(image: NDArray[np.uint8], shape: tuple[int, ...]) -> NDArray[np.intp]:
-    levels = cv2.resize(image, shape[::-1], interpolation=cv2.INTER_AREA) // (256 // _LEVELS)
-    return np.asarray(np.ravel_multi_index(tuple(np.moveaxis(levels, 2, 0)), (_LEVELS,) * 3), np.intp)
-
-
-def _count(bins: NDArray[np.intp]) -> NDArray[np.float64]:
-    """Return the share of each color, which also counts for its neighbors."""
-    counts = np.bincount(bins, minlength=_LEVELS**3).reshape((_LEVELS,) * 3).astype(float)
-    spread = np.eye(_LEVELS) / 2 + (np.eye(_LEVELS, k=1) + np.eye(_LEVELS, k=-1)) / 4
-    for _ in range(3):
-        counts = np.tensordot(counts, spread, (0, 0))  # this turns the axes, so each has its turn
-    return np.asarray(counts.ravel() / max(counts.sum(), 1) + _UNSEEN)
+def _find_bins(image: NDArray[np.uint8], shape: tuple[int, ...]) -> Bins:
+    return find_bins(np.asarray(cv2.resize(image, shape[::-1], interpolation=cv2.INTER_AREA), np.uint8))

@@ -1,6 +1,6 @@
 """Edges at the frame's size: a small network estimates alpha in tiles along the outline; see `weights/edges.md`.
 
-    map ─▶ first grid ─▶ pixels ─▶ finer grid in loose hair ─▶ no specks ─▶ alpha
+    map ─▶ less doubt ─▶ first grid ─▶ pixels ─▶ finer grid in loose hair ─▶ no specks ─▶ alpha
 
 Every map goes this way, whatever has drawn it. `EdgeRefiner._estimate` has the steps.
 """
@@ -81,7 +81,8 @@ class EdgeRefiner:
         """Return a refiner for the frames of one video, in order; each reads the one before, except at an anchor.
 
         Args:
-            is_generous: Whether to keep streaks and specks, because nothing may be lost: in hiding and in corrections.
+            is_generous: Whether to keep streaks and specks, because nothing may be lost, and to make no guess from
+                colors: in hiding and in corrections.
         """
         positions, memory = count(), EdgeMemory()
         picture: Window | None = None
@@ -128,7 +129,8 @@ class EdgeRefiner:
         hair = opencv.resize(opencv.scale_to_uint8(hair, alpha=_HAIR_GAIN), [side // cell for side in image.size])
 
         first_hair = opencv.scale_to_uint8(hair, alpha=_SMOOTH_HAIR) if has_hair and not is_matte else hair
-        grid = self._run_first(GridInputs.from_image(image, values, first_hair, cell), cell, video)
+        inputs = GridInputs.from_image(image, values, first_hair, cell)
+        grid = self._run_first(inputs if video.is_generous else inputs.settle_doubt(), cell, video)
         alpha = enlarge(grid, image)
 
         # A matte gets the finer grid everywhere. For others, cells of one pixel would show the noise of compression.

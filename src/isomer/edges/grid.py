@@ -8,6 +8,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from isomer import opencv
+from isomer.edges.doubt import settle_doubt
 from isomer.edges.tiles import MARGIN
 from isomer.masks import Mask, Window, find_outline
 from isomer.media.images.decoded import DecodedImage, Image
@@ -50,6 +51,15 @@ class GridInputs(NamedTuple):
         cv2.insertChannel(rough, colors, 3)
         inner = np.s_[MARGIN : MARGIN + rows, MARGIN : MARGIN + columns]
         return cls(colors, rough, mirror(opencv.resize(hair, size)), inner, luma)
+
+    def settle_doubt(self) -> GridInputs:
+        """Return the inputs with a map whose unsure patches are raised where they have the object's colors."""
+        rough = settle_doubt(self.rough, self.colors, math.hypot(*self.luma.shape))
+        if rough is self.rough:
+            return self
+        colors = self.colors.copy()
+        cv2.insertChannel(rough, colors, 3)
+        return self._replace(colors=colors, rough=rough)
 
     def find_outline(self) -> Mask:
         """Return the cells of the frame on both sides of the line at which the map passes 127.5."""
