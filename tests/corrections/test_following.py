@@ -33,12 +33,12 @@ def list_frames_with(session, pixels):
     return [n for n, mask in enumerate(session.masks()) if mask[pixels[n]].mean() > 0.1]
 
 
-def doubt_all_answers(color_sam):
+def doubt_all_answers(color_sam, max_logit=1.5):
     """Let the tracker find things in other frames, but never be sure of them."""
 
     def doubt(features, points, decode=color_sam.decode_batch):
         answers = decode(features, points)
-        return [[each._replace(logits=each.logits.clip(max=1.5)) for each in answer] for answer in answers]
+        return [[each._replace(logits=each.logits.clip(max=max_logit)) for each in answer] for answer in answers]
 
     color_sam.decode_batch = doubt
 
@@ -144,6 +144,16 @@ def test_an_earlier_mark_on_a_twin_at_rest_does_not_draw_the_following_away():
     session.add(Correction(5, brush=Stroke(((275 / WIDTH, 145 / HEIGHT),), 37 / HEIGHT, erase=True)))
     session.add(remove(0, 95, 35))
     assert list_frames_with(session, np.equal(truth, 3)) == []
+
+
+@pytest.mark.parametrize(("marked_level", "left"), [(200, [1, 2, 3, 4, 5]), (255, [])], ids=["unsure", "as sure"])
+def test_a_fair_likeness_is_too_little_where_the_masks_are_much_surer_than_at_the_mark(color_sam, marked_level, left):
+    session, thing = open_session(MovingBox(BLUE, (24, 24), lambda n: (130 + 14 * n, 80)), [True] * 6)
+    values = np.where(thing[0], np.uint8(marked_level), session.results.maps[0])
+    session.results.store_frame(0, values, None, np.uint8(values > 127))
+    session.add(Correction(0, brush=Stroke(((142 / WIDTH, 92 / HEIGHT),), 18 / HEIGHT, erase=True)))
+    doubt_all_answers(color_sam, max_logit=4)
+    assert list_frames_with(session, thing) == left
 
 
 def test_frames_that_only_lose_a_trace_are_not_listed():

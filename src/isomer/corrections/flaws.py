@@ -49,7 +49,6 @@ _CENTRAL = 0.8  # depth of a click in a flaw, as a fraction of the largest, from
 _PIXEL_WEIGHTS = 0.9, 0.55, -1.5  # of the votes of all proposals, of SAM 2's alone, and of a pixel's remoteness
 _TRACKER_WEIGHTS = 0.35, -0.6  # of the tracker's doubt of a pixel, and of how much surer it is than at the click
 _NO_DOUBT = 3.7  # logit from which on the tracker has no doubt. Surer pixels are no safer: it misses whole arms
-_ROUNDING = 0.003  # of a stored map, which limits its logits
 _DISSENT = 0.03  # fraction that is added to the votes on both sides, so that none is certain
 _BLUR = 2  # deviation in pixels of the blur of the votes
 _LOW_LEVEL = -2  # evidence, as a logit, that the pixels of a larger flaw than the likely one need
@@ -111,7 +110,7 @@ class FlawSearch:
         # A flaw of the solid mask does not spread along the faint rim of the rest.
         removes_faint = not adds and not shown[cell_at(point, shown.shape)]
         self._changeable = changeable = layers.probability >= FAINT if removes_faint else shown != adds
-        self._certainty = 1 - layers.tracked if adds else layers.tracked  # that a pixel is right as it is
+        self._certainty = layers.measure_certainty(adds)
         self._small = downscale(image, (shown.shape[1], shown.shape[0]))
         self._diagonal = math.hypot(*shown.shape)
         self._clicked = draw_points([point], shown.shape, 1)
@@ -248,12 +247,12 @@ class FlawSearch:
 
     def _weigh_certainty(self, part: Window) -> Logits:
         """Return the tracker's evidence that pixels are wrong. It is less sure of a gap than of the leg beside it."""
-        logits = _to_evidence(self._certainty[part], _ROUNDING)
+        logits = self._certainty[part]
         clicked = np.median(logits[self._spot[part]])
         excess = np.maximum(logits - clicked, 0) * (clicked > 0)  # a faint rim tells nothing about its solid middle
         doubt = np.maximum(_NO_DOUBT - logits, 0)
         return np.asarray(np.tensordot(_TRACKER_WEIGHTS, (doubt, excess), 1), np.float32)
 
 
-def _to_evidence(shares: NDArray[np.float32], dissent: float = _DISSENT) -> Logits:
-    return np.log((shares + dissent) / (1 - shares + dissent))
+def _to_evidence(shares: NDArray[np.float32]) -> Logits:
+    return np.log((shares + _DISSENT) / (1 - shares + _DISSENT))

@@ -25,6 +25,7 @@ _MAX_DENIAL = 4.0  # logit up to which SAM 2 counts against a pixel that has not
 _MARK_WEIGHT, _BEFORE_WEIGHT, _AFTER_WEIGHT = 3.0, 2.0, 3.0  # logits for looking as in these corrected frames
 _SURE = 1.0  # evidence in the core of a flaw, as a logit
 _RECOGNIZED = 2.5  # mean logit of the thing from which on a flaw is the one that the user has marked
+_FIRM = 3.0  # certainty of the tracker, as a logit, beyond which it may count against a flaw
 _MIN_SHARE = 0.3  # of a flaw that has to be its core, and that has to lie where it was expected
 _MIN_MENDED = 0.7  # fraction of the expected flaw that a frame has to mend, or else it is in doubt
 _MIN_GROWTH, _MAX_GROWTH = 0.1, 4.0  # area of a flaw, as a multiple of that in the corrected frame or the last
@@ -44,6 +45,7 @@ class StoredFrame(NamedTuple):
     changeable: Mask  # pixels that can be part of the flaw
     conspicuous: Mask  # those of them whose change would be seen
     corrected: Mask  # pixels that earlier corrections have changed
+    certainty: Logits  # of the tracker, that a pixel is right as it is
 
     def find_corrected(self, place: Mask) -> Mask:
         """Return the regions at a place that earlier corrections have changed, and that can change back."""
@@ -121,7 +123,9 @@ class FlawFollower:
         self._reach, self._area = REACH * mark.diagonal, int(np.count_nonzero(mark.flaw))
         self._rigid = RigidShape(mark.image, mark.flaw, round(self._reach)) if keeps_shape else None
         self._flow = DISFlow("fast", short_side=256)
-        self._undoes = not uncovers and iou(read_stored(mark.position).find_corrected(mark.flaw), mark.flaw) > _UNDONE
+        first = read_stored(mark.position)
+        self._undoes = not uncovers and iou(first.find_corrected(mark.flaw), mark.flaw) > _UNDONE
+        self._overruled = max(float(np.median(first.certainty[mark.flaw])), _FIRM)
 
     def follow(self, positions: range, is_patient: bool) -> Iterator[Finding]:
         """Yield the flaw of each frame.
@@ -209,7 +213,9 @@ class FlawFollower:
         mended = found & (stored.mask != mark.adds)
         if found.any():
             judged = mended if mended.any() else found  # the haze around a thing is not like it
-            likeness = float(thing[judged].mean() + 2 * _MARK_WEIGHT * at_rest[judged].mean())
+            # If the tracker is much surer here than where the user has overruled it, this may be a twin.
+            objection = max(float(np.median(stored.certainty[judged])) - self._overruled, 0)
+            likeness = float(thing[judged].mean() + 2 * _MARK_WEIGHT * at_rest[judged].mean()) - objection
             frame.is_recognized = frame.shape is not None or likeness > _RECOGNIZED
         if was_gone and may_end and mended.any() and not frame.is_recognized:
             found = mended = np.zeros_like(found)

@@ -7,7 +7,7 @@ import numpy as np
 from isomer.corrections.cover_results import CoverResults
 from isomer.corrections.parts import RIM, grow
 from isomer.flow.warp import resize_map
-from isomer.masks import Mask, Probability, probability_from_uint8
+from isomer.masks import Logits, Mask, Probability, probability_from_uint8
 from isomer.media import LabelMap
 from isomer.media.labels import extend_labels, object_ids, resize_labels
 from isomer.objects.geometry import coverage, remove_thin
@@ -19,6 +19,7 @@ FAINT = 0.05
 """Probability from which on a leftover can be seen, and so removed."""
 SAME_OBJECT = 0.8
 """IoU with an object from which on some pixels mean all of it."""
+_ROUNDING = 0.003  # of a stored map, which limits its logits
 _OPAQUE = 0.8  # alpha below which something is half transparent, and so can be added
 
 
@@ -30,7 +31,6 @@ class Layers:
     Attributes:
         stored_shape: Height and width of the stored map.
         probability: Probability map of all objects, float32 [h, w].
-        tracked: The same, but `show` leaves it alone. Edges hide how sure the tracker was.
         mask: Pixels of all objects.
     """
 
@@ -40,8 +40,8 @@ class Layers:
         self._results, self._position = results, position
         values = (results.maps if has_bystanders else results.main_maps)[position]
         self.stored_shape, self.shape = values.shape, shape or values.shape
-        self.tracked: Probability = resize_map(probability_from_uint8(values), *self.shape)
-        self.probability = self.tracked
+        self.probability: Probability = resize_map(probability_from_uint8(values), *self.shape)
+        self._tracked = self.probability  # `show` leaves it alone, because edges hide how sure the tracker was
         self.mask: Mask = self.probability >= results.threshold
 
     @property
@@ -107,6 +107,11 @@ class Layers:
         else:
             self.probability = np.maximum(self.probability, alpha)
             self.mask, self.main_mask = self.mask | (alpha > 0.5), self.main_mask | (alpha > 0.5)
+
+    def measure_certainty(self, adds: bool) -> Logits:
+        """Return how sure the tracker is that nothing has to be added to each pixel, or removed from it."""
+        logits = np.log((self._tracked + _ROUNDING) / (1 - self._tracked + _ROUNDING))
+        return -logits if adds else logits
 
     def find_changeable(self, adds: bool) -> Mask:
         """Return the pixels that can be part of a flaw."""

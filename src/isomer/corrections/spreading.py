@@ -80,7 +80,9 @@ def _follow_flaw(workspace: Workspace, number: int, target: Target, later: range
         if takes_back:
             changeable = changeable & grow(seen.corrected, 2 * RIM)
         conspicuous = changeable if adds else seen.probability >= _CONSPICUOUS
-        return StoredFrame(seen.main_mask if adds else seen.mask, changeable, conspicuous, seen.corrected)
+        # However sure the tracker is that nobody is there, a cover must not end for that.
+        certainty = seen.measure_certainty(adds) * (not (adds and correction.for_cover))
+        return StoredFrame(seen.main_mask if adds else seen.mask, changeable, conspicuous, seen.corrected, certainty)
 
     def create_mark(marked: Target) -> Mark:
         shot = workspace.open_tracker(marked.position).shot
