@@ -213,13 +213,15 @@ def _is_taken_at_rest(
 
 
 def _measure_moving_area(finder: Finder, sightings: Mapping[int, Logits], anchors: Mapping[int, _Opinions]) -> int:
-    """Return the pixels of a thing that the votes show while it moves by itself, as scenery never does."""
-    total = 0
-    for position, logits in sightings.items():
-        vote, mask = anchors[position].vote, logits > 0
-        if coverage(vote.mask, mask) > 0.5 and moves_by_itself(finder, mask, vote):
-            total += int(np.count_nonzero(vote.mask & mask))
-    return total
+    """Return the pixels of a thing that the votes show while it moves by itself, as scenery never does.
+
+    A bystander moves too, but most votes that could show it leave it out. Then none of its pixels count.
+    """
+    seen = [(anchors[position].vote, logits > 0) for position, logits in sightings.items()]
+    voted = [(vote, mask) for vote, mask in seen if coverage(vote.mask, mask) > 0.5]
+    if len(voted) < len(seen) / 2:
+        return 0
+    return sum(int(np.count_nonzero(vote.mask & mask)) for vote, mask in voted if moves_by_itself(finder, mask, vote))
 
 
 def moves_by_itself(finder: Finder, mask: Mask, vote: Reference) -> bool:
