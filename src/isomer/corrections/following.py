@@ -213,9 +213,8 @@ class FlawFollower:
         mended = found & (stored.mask != mark.adds)
         if found.any():
             judged = mended if mended.any() else found  # the haze around a thing is not like it
-            # If the tracker is much surer here than where the user has overruled it, this may be a twin.
-            objection = max(float(np.median(stored.certainty[judged])) - self._overruled, 0)
-            likeness = float(thing[judged].mean() + 2 * _MARK_WEIGHT * at_rest[judged].mean()) - objection
+            likeness = float(thing[judged].mean() + 2 * _MARK_WEIGHT * at_rest[judged].mean())
+            likeness -= self._weigh_objection(stored, judged)
             frame.is_recognized = frame.shape is not None or likeness > _RECOGNIZED
         if was_gone and may_end and mended.any() and not frame.is_recognized:
             found = mended = np.zeros_like(found)
@@ -236,6 +235,11 @@ class FlawFollower:
             corrected = stored.mask | found if mark.adds else stored.mask & ~found
             memories = memories._replace(corrected=memorize(close_up, corrected, mark.memories.corrected))
         return frame, trail._replace(place=place, memories=memories)
+
+    def _weigh_objection(self, stored: StoredFrame, flaw: Mask) -> float:
+        """Return how much surer the tracker is of a flaw than of the marked one: this may be a twin of it."""
+        excess = max(float(np.median(stored.certainty[flaw])) - self._overruled, 0)
+        return excess / 2 if self._mark.adds else excess  # it misses whole arms without any doubt
 
     def _look_back(self, waiting: list[_Frame], trail: _Trail) -> None:
         """Add to the flaws of some frames what they have in common with the frames before and the one after them."""
