@@ -99,14 +99,6 @@ def test_a_thing_in_half_of_the_votes_is_taken_or_left_for_the_whole_shot(speed,
 
 
 @pytest.mark.heavy
-def test_a_bystander_who_moves_is_left_if_few_votes_show_them():
-    images, labels = render(HOST, MovingBox(BLUE, (60, 70), lambda index: (235 - 4 * index, 60)))
-    votes = labels == 1
-    votes[0] = labels[0] > 0
-    assert find_worst_overlap(track(images, votes), labels == 1) > 0.9
-
-
-@pytest.mark.heavy
 def test_a_subject_with_weak_votes_stays_where_a_vote_has_only_something_else():
     stand = MovingBox(BLUE, (24, 24), lambda _: (200, 150))
     images, labels = render(MovingBox(RED, (90, 110), lambda _: (30, 40)), stand)

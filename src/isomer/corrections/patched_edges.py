@@ -170,7 +170,7 @@ def _weigh_seam(alpha: Image, mask: Mask, added: Mask, is_fur: Mask) -> NDArray[
     """Return 1 inside a mask where the first run has faded out toward an added part, even if the map had not."""
     inside = np.clip(depth_in(mask) / _THIN - 1, 0, 1)
     is_faded = (cv2.resize(alpha, mask.shape[::-1], interpolation=cv2.INTER_AREA) < _OPAQUE) & (inside == 1) & ~is_fur
-    return _fall_off(added | touched_regions(is_faded, added), 2 * _FAR, 3 * _FAR) * inside
+    return np.asarray(_fall_off(added | touched_regions(is_faded, added), 2 * _FAR, 3 * _FAR) * inside, np.float32)
 
 
 def _obey(alpha: Image, mask: Mask, added: Mask, is_fur: Mask, removed: Mask) -> NDArray[np.float32]:

@@ -26,7 +26,6 @@ _PARALLAX = 2 / 3  # fraction of its surroundings' motion by which that of scene
 _SAME_PICTURE = 0.75  # mean confidence of the flow from which on a place has not changed
 _MAX_REGIONS = 12  # of a mask that are examined one by one, which bounds the time
 _MOST = 0.75  # fraction of the anchors
-_MIN_VOTED = 1 / 3  # of the anchors that have a moving thing; the votes overlook a guest for as long as they sit still
 
 
 class Verdict(NamedTuple):
@@ -214,15 +213,13 @@ def _is_taken_at_rest(
 
 
 def _measure_moving_area(finder: Finder, sightings: Mapping[int, Logits], anchors: Mapping[int, _Opinions]) -> int:
-    """Return the pixels of a thing that the votes show while it moves by itself, as scenery never does.
-
-    A bystander moves too, but most votes that could show it leave it out. Then none of its pixels count.
-    """
-    seen = [(anchors[position].vote, logits > 0) for position, logits in sightings.items()]
-    voted = [(vote, mask) for vote, mask in seen if coverage(vote.mask, mask) > 0.5]
-    if len(voted) < _MIN_VOTED * len(seen):
-        return 0
-    return sum(int(np.count_nonzero(vote.mask & mask)) for vote, mask in voted if moves_by_itself(finder, mask, vote))
+    """Return the pixels of a thing that the votes show while it moves by itself, as scenery never does."""
+    total = 0
+    for position, logits in sightings.items():
+        vote, mask = anchors[position].vote, logits > 0
+        if coverage(vote.mask, mask) > 0.5 and moves_by_itself(finder, mask, vote):
+            total += int(np.count_nonzero(vote.mask & mask))
+    return total
 
 
 def moves_by_itself(finder: Finder, mask: Mask, vote: Reference) -> bool:
